@@ -20,7 +20,11 @@ public record Actor(String personId, String organisation, Set<Role> roles, Set<S
         AUDITOR,
         /** Answers for personal data: sees every case without its personal fields, and decides on erasures. */
         DATA_OFFICER,
-        ADMINISTRATOR
+        ADMINISTRATOR,
+        /** Answers for the work of the groups they belong to: hands tasks over, and is told of those that are late. */
+        SUPERVISOR,
+        /** Keeps processes running: sees every case without its personal fields, retries, modifies and migrates. */
+        PROCESS_OPERATOR
     }
 
     public Actor {

@@ -18,6 +18,8 @@ public interface Engine extends AutoCloseable {
 
     Tasks tasks();
 
+    Workplace workplace();
+
     /** What the second opinion found in cases, and who has signed for them. */
     Seals seals();
 

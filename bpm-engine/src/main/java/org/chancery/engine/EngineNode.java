@@ -249,6 +249,11 @@ public final class EngineNode implements Engine {
     }
 
     @Override
+    public Workplace workplace() {
+        return desks.workplace();
+    }
+
+    @Override
     public Seals seals() {
         return desks.seals();
     }

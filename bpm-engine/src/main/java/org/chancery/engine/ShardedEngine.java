@@ -7,6 +7,14 @@ import java.util.function.Consumer;
 import org.chancery.engine.gate.GateSteps;
 import org.chancery.engine.routing.Applicants;
 import org.chancery.engine.routing.RoutedCases;
+import org.chancery.engine.routing.RoutedInboxes;
+import org.chancery.engine.routing.RoutedPapers;
+import org.chancery.engine.routing.RoutedDeadlines;
+import org.chancery.engine.routing.RoutedDuties;
+import org.chancery.engine.routing.RoutedOperations;
+import org.chancery.engine.routing.RoutedStatistics;
+import org.chancery.engine.routing.RoutedNotices;
+import org.chancery.engine.routing.RoutedRatings;
 import org.chancery.engine.routing.RoutedErasures;
 import org.chancery.engine.routing.RoutedModels;
 import org.chancery.engine.routing.RoutedSeals;
@@ -108,6 +116,19 @@ public final class ShardedEngine implements Engine {
     @Override
     public Tasks tasks() {
         return new RoutedTasks(shards);
+    }
+
+    @Override
+    public Workplace workplace() {
+        return new Workplace(
+                new RoutedInboxes(shards),
+                new RoutedPapers(shards),
+                new RoutedDeadlines(shards),
+                new RoutedDuties(shards),
+                new RoutedOperations(shards),
+                new RoutedStatistics(shards),
+                new RoutedNotices(shards),
+                new RoutedRatings(shards));
     }
 
     @Override

@@ -18,13 +18,13 @@ public final class Sql {
 
     /** Reads one row. */
     @FunctionalInterface
-    interface Row<T> {
+    public interface Row<T> {
         T read(ResultSet row) throws SQLException;
     }
 
     private Sql() {}
 
-    static int change(Connection connection, String sql, Object... values) {
+    public static int change(Connection connection, String sql, Object... values) {
         try (PreparedStatement statement = prepare(connection, sql, values)) {
             return statement.executeUpdate();
         } catch (SQLException e) {
@@ -32,7 +32,7 @@ public final class Sql {
         }
     }
 
-    static <T> List<T> ask(Connection connection, String sql, Row<T> row, Object... values) {
+    public static <T> List<T> ask(Connection connection, String sql, Row<T> row, Object... values) {
         try (PreparedStatement statement = prepare(connection, sql, values);
                 ResultSet found = statement.executeQuery()) {
             List<T> rows = new ArrayList<>();
@@ -52,7 +52,7 @@ public final class Sql {
                 .orElseGet(() -> new EngineException.Failed(String.valueOf(e.getMessage()), e));
     }
 
-    static Optional<Instant> instant(ResultSet row, String column) throws SQLException {
+    public static Optional<Instant> instant(ResultSet row, String column) throws SQLException {
         long millis = row.getLong(column);
         return row.wasNull() ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
     }

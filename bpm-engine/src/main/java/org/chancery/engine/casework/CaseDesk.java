@@ -12,8 +12,9 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseLeaves;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Transactions;
-import org.chancery.engine.casework.CaseRights.Sight;
+import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.engine.identity.Duty;
+import org.chancery.engine.rights.CaseRights;
 import org.chancery.ledger.CasePage;
 import org.chancery.ledger.Receipt;
 

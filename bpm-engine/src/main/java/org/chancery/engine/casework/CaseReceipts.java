@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.SealedFields;
-import org.chancery.engine.casework.CaseRights.Sight;
+import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.engine.gate.CommittedValues;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DeployedFiles;

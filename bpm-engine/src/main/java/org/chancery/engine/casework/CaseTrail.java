@@ -17,7 +17,7 @@ import org.chancery.engine.Cases.Step;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseLeaves;
-import org.chancery.engine.casework.CaseRights.Sight;
+import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.ledger.Leaf;

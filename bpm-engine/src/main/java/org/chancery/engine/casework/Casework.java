@@ -19,6 +19,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.StateHash;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.Work;
+import org.chancery.engine.Workplace;
 import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.cluster.Desks;
@@ -45,6 +46,7 @@ import org.chancery.engine.shard.OwnShard;
 import org.chancery.engine.shard.RegistryDesk;
 import org.chancery.engine.task.DutyParseListener;
 import org.chancery.engine.task.TaskDesk;
+import org.chancery.engine.rights.CaseRights;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
@@ -179,11 +181,15 @@ public final class Casework {
         Seals seals = new SealDesk(transactions, rights, ledger, opening, opinion, new PublicGround(keys));
         Erasures erasures =
                 new ErasureDesk(transactions, models, keys, config.clock(), carrying, new Certificates(ledger));
+        Workplace workplace = new WorkplaceDesks(
+                        config, shard, ledger, keys, engine, transactions, models, rights, cases, tasks, rounds)
+                .open();
         return new Faces(
                 new Desks(
                         PlainFailures.of(Models.class, models),
                         PlainFailures.of(Cases.class, cases),
                         PlainFailures.of(Tasks.class, tasks),
+                        workplace,
                         PlainFailures.of(Seals.class, seals),
                         PlainFailures.of(Erasures.class, erasures),
                         new RestorationRecords(transactions),

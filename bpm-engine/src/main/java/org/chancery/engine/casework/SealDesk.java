@@ -27,6 +27,7 @@ import org.chancery.engine.conformance.CaseJudgement;
 import org.chancery.engine.conformance.Finding;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.identity.Acting;
+import org.chancery.engine.rights.CaseRights;
 import org.chancery.ledger.Judgement;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;

@@ -1,7 +1,9 @@
 package org.chancery.engine.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -31,6 +33,19 @@ sealed interface Act {
     /** Whether who asked for it goes on to read what it changed at their own node. */
     default boolean needsOwnState() {
         return true;
+    }
+
+    /** Any of the workplace. @param with its arguments */
+    record Call(String face, String method, List<JsonNode> with) implements Act {
+        @Override
+        public String on(Desks desks) {
+            return Calls.make(this, desks.workplace());
+        }
+
+        @Override
+        public String done(Desks desks, UUID id) {
+            return RecordId.text(id);
+        }
     }
 
     /** Repeated with its key, it answers with the first one's case. */

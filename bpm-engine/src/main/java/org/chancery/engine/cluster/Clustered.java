@@ -13,6 +13,7 @@ import org.chancery.engine.Models;
 import org.chancery.engine.Restoration;
 import org.chancery.engine.Seals;
 import org.chancery.engine.Tasks;
+import org.chancery.engine.Workplace;
 import org.chancery.engine.shard.Registry;
 import org.chancery.ledger.CasePage;
 import org.chancery.ledger.Judgement;
@@ -38,6 +39,7 @@ public final class Clustered {
                 new EveryModels(own.models(), errands),
                 new EveryCases(own.cases(), errands),
                 new EveryTasks(own.tasks(), errands),
+                own.workplace().behind(new ToLeader(errands)),
                 new EverySeals(own.seals(), errands),
                 new EveryErasures(own.erasures(), errands),
                 new EveryRestorations(errands),
@@ -55,6 +57,13 @@ public final class Clustered {
 
         /** Waits until the state holds so many leaves, or a while; tells whether it does. */
         boolean await(long size);
+    }
+
+    private record ToLeader(Errands errands) implements Workplace.Front {
+        @Override
+        public <T> T of(Class<T> face, T own) {
+            return Calls.toLeader(face, own, errands::perform);
+        }
     }
 
     private record EveryRestorations(Errands errands) implements Restorations {

@@ -8,6 +8,7 @@ import org.chancery.engine.Models;
 import org.chancery.engine.Nodes;
 import org.chancery.engine.Seals;
 import org.chancery.engine.Tasks;
+import org.chancery.engine.Workplace;
 import org.chancery.engine.membership.NodeDesk;
 import org.chancery.engine.shard.Registry;
 
@@ -20,6 +21,7 @@ public record Desks(
         Models models,
         Cases cases,
         Tasks tasks,
+        Workplace workplace,
         Seals seals,
         Erasures erasures,
         Restorations restorations,

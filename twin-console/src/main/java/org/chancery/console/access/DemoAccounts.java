@@ -20,6 +20,8 @@ public final class DemoAccounts {
     public static final List<Demo> ALL = List.of(
             new Demo("founder", "陈思远", "Chen Siyuan", "public", Role.APPLICANT, Set.of()),
             clerk("registrar", "王敏", "Wang Min", "amr"),
+            clerk("registrar2", "李明", "Li Ming", "amr"),
+            new Demo("supervisor", "张华", "Zhang Hua", "amr", Role.SUPERVISOR, Set.of("amr")),
             clerk("seal", "赵强", "Zhao Qiang", "seal"),
             clerk("tax", "刘洋", "Liu Yang", "tax"),
             clerk("social", "孙丽", "Sun Li", "hrss"),
@@ -27,6 +29,7 @@ public final class DemoAccounts {
             clerk("fund", "吴霞", "Wu Xia", "hpf"),
             clerk("bank", "郑涛", "Zheng Tao", "bank"),
             new Demo("analyst", "林青", "Lin Qing", "office", Role.ANALYST, Set.of()),
+            new Demo("operator", "马骏", "Ma Jun", "office", Role.PROCESS_OPERATOR, Set.of()),
             new Demo("auditor", "何静", "He Jing", "audit", Role.AUDITOR, Set.of()),
             new Demo("officer", "沈宁", "Shen Ning", "office", Role.DATA_OFFICER, Set.of()),
             new Demo("officer2", "罗岚", "Luo Lan", "office", Role.DATA_OFFICER, Set.of()),
@@ -50,7 +53,7 @@ public final class DemoAccounts {
                         "p-" + UUID.randomUUID(),
                         Map.of("zh", demo.zh(), "en", demo.en()),
                         demo.organisation(),
-                        Set.of(demo.role()),
+                        demo.role() == Role.SUPERVISOR ? Set.of(Role.SUPERVISOR, Role.CLERK) : Set.of(demo.role()),
                         demo.groups(),
                         true));
             }

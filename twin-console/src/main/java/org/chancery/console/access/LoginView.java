@@ -15,6 +15,7 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.chancery.engine.Actor.Role;
 import org.chancery.console.form.TypedInput;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.Rows;
@@ -111,6 +112,6 @@ public class LoginView extends Screen implements BeforeEnterObserver {
     }
 
     private String duty(DemoAccounts.Demo person) {
-        return person.groups().isEmpty() ? t("role." + person.role()) : t("org." + person.organisation());
+        return person.role() == Role.CLERK ? t("org." + person.organisation()) : t("role." + person.role());
     }
 }

@@ -1,4 +1,4 @@
-package org.chancery.engine.casework;
+package org.chancery.engine.rights;
 
 import java.util.Collections;
 import java.util.HashSet;
@@ -21,14 +21,14 @@ import org.operaton.bpm.engine.task.Task;
  * What a person may see of a case. The applicant sees all of it. A department sees the cases in which it has or had a
  * task: what the applicant entered, what its own forms show, and what the others decided, not what they wrote down
  * besides. Of personal fields it sees only those that its task's form shows, and only while that task is open.
- * Auditors, administrators and data officers see every case, without its personal fields.
+ * Auditors, administrators, data officers and process operators see every case, without its personal fields.
  */
-final class CaseRights {
+public final class CaseRights {
 
     private final TaskService tasks;
     private final DeployedFiles files;
 
-    CaseRights(TaskService tasks, DeployedFiles files) {
+    public CaseRights(TaskService tasks, DeployedFiles files) {
         this.tasks = tasks;
         this.files = files;
     }
@@ -40,19 +40,19 @@ final class CaseRights {
      * @param personal personal fields that are shown besides
      * @param open the other fields this person may know of; empty for all
      */
-    record Sight(boolean whole, Set<String> personal, Optional<Set<String>> open) {
+    public record Sight(boolean whole, Set<String> personal, Optional<Set<String>> open) {
 
         /** @param name of a personal field, or of an entry of a list of persons */
-        boolean shows(String name) {
+        public boolean shows(String name) {
             return whole || personal.contains(FieldTable.field(name));
         }
 
-        boolean knows(FormField field) {
+        public boolean knows(FormField field) {
             return knows(field.key());
         }
 
         /** Whether a value of this name may be told, where it is not public. */
-        boolean knows(String name) {
+        public boolean knows(String name) {
             return open.map(keys -> keys.contains(FieldTable.field(name))).orElse(true);
         }
 
@@ -61,13 +61,13 @@ final class CaseRights {
          *
          * @param path a variable's name, or {@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME}, {@code rules}
          */
-        boolean tells(String path) {
+        public boolean tells(String path) {
             return open.isEmpty() || !path.equals("rules") && knows(path.substring(path.indexOf('.') + 1));
         }
     }
 
     /** @return empty if this person may not know of the case */
-    Optional<Sight> sight(Actor actor, CaseFile file, CaseTable cases) {
+    public Optional<Sight> sight(Actor actor, CaseFile file, CaseTable cases) {
         if (actor.personId().equals(file.applicant())) {
             return Optional.of(new Sight(true, Set.of(), Optional.empty()));
         }
@@ -105,8 +105,11 @@ final class CaseRights {
         return files.form(file.definitionId(), form).fields();
     }
 
-    static boolean seesAll(Actor actor) {
-        return actor.is(Role.AUDITOR) || actor.is(Role.ADMINISTRATOR) || actor.is(Role.DATA_OFFICER);
+    public static boolean seesAll(Actor actor) {
+        return actor.is(Role.AUDITOR)
+                || actor.is(Role.ADMINISTRATOR)
+                || actor.is(Role.DATA_OFFICER)
+                || actor.is(Role.PROCESS_OPERATOR);
     }
 
     private Set<String> shownByOpenTasks(Actor actor, CaseFile file) {

@@ -1,0 +1,4 @@
+package org.chancery.engine;
+
+/** What applicants are told of their cases. */
+public interface Notices {}

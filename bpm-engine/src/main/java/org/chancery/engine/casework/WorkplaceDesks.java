@@ -1,0 +1,87 @@
+package org.chancery.engine.casework;
+
+import java.util.List;
+import org.chancery.engine.Deadlines;
+import org.chancery.engine.Duties;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.Inboxes;
+import org.chancery.engine.Notices;
+import org.chancery.engine.Operations;
+import org.chancery.engine.Papers;
+import org.chancery.engine.Ratings;
+import org.chancery.engine.Statistics;
+import org.chancery.engine.Workplace;
+import org.chancery.engine.casefile.PlainFailures;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.deadline.DeadlineDesk;
+import org.chancery.engine.duty.DutyDesk;
+import org.chancery.engine.inbox.InboxDesk;
+import org.chancery.engine.model.DeployedModels;
+import org.chancery.engine.notice.NoticeDesk;
+import org.chancery.engine.operation.OperationDesk;
+import org.chancery.engine.papers.PaperDesk;
+import org.chancery.engine.rating.RatingDesk;
+import org.chancery.engine.rights.CaseRights;
+import org.chancery.engine.shard.OwnShard;
+import org.chancery.engine.statistics.StatisticsDesk;
+import org.chancery.engine.task.TaskDesk;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.PersonKeys;
+import org.operaton.bpm.engine.ProcessEngine;
+
+/**
+ * Opens the faces of the {@link Workplace} over one engine.
+ *
+ * @param rounds gets what they have to see to unasked, while this node leads
+ */
+record WorkplaceDesks(
+        EngineConfig config,
+        OwnShard shard,
+        Ledger ledger,
+        PersonKeys keys,
+        ProcessEngine engine,
+        Transactions transactions,
+        DeployedModels models,
+        CaseRights rights,
+        CaseDesk cases,
+        TaskDesk tasks,
+        List<Runnable> rounds) {
+
+    Workplace open() {
+        return new Workplace(
+                        inboxes(), papers(), deadlines(), duties(), operations(), statistics(), notices(), ratings())
+                .behind(PlainFailures::of);
+    }
+
+    private Inboxes inboxes() {
+        return new InboxDesk();
+    }
+
+    private Papers papers() {
+        return new PaperDesk();
+    }
+
+    private Deadlines deadlines() {
+        return new DeadlineDesk();
+    }
+
+    private Duties duties() {
+        return new DutyDesk();
+    }
+
+    private Operations operations() {
+        return new OperationDesk();
+    }
+
+    private Statistics statistics() {
+        return new StatisticsDesk();
+    }
+
+    private Notices notices() {
+        return new NoticeDesk();
+    }
+
+    private Ratings ratings() {
+        return new RatingDesk();
+    }
+}

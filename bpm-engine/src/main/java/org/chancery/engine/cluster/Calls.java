@@ -1,0 +1,86 @@
+package org.chancery.engine.cluster;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.chancery.engine.Changes;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Workplace;
+
+/** Calls of the {@link Workplace} that {@linkplain Changes change something}, as acts and back again. */
+final class Calls {
+
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .registerModules(new Jdk8Module(), new JavaTimeModule())
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
+
+    private Calls() {}
+
+    /** A face that reads at {@code own}, and hands what changes something to {@code leader}. */
+    static <T> T toLeader(Class<T> face, T own, Function<Act, String> leader) {
+        return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, (proxy, method, args) -> {
+            if (!method.isAnnotationPresent(Changes.class)) {
+                return invoke(method, own, args);
+            }
+            List<JsonNode> with =
+                    Arrays.stream(args).<JsonNode>map(JSON::valueToTree).toList();
+            return leader.apply(new Act.Call(face.getSimpleName(), method.getName(), with));
+        }));
+    }
+
+    /** Does a call at this node. */
+    static String make(Act.Call call, Workplace workplace) {
+        RecordComponent face = Arrays.stream(Workplace.class.getRecordComponents())
+                .filter(each -> each.getType().getSimpleName().equals(call.face()))
+                .findFirst()
+                .orElseThrow(Calls::unknown);
+        Method method = Arrays.stream(face.getType().getMethods())
+                .filter(each -> each.isAnnotationPresent(Changes.class))
+                .filter(each -> each.getName().equals(call.method()))
+                .filter(each -> each.getParameterCount() == call.with().size())
+                .findFirst()
+                .orElseThrow(Calls::unknown);
+        Type[] types = method.getGenericParameterTypes();
+        Object[] args = new Object[types.length];
+        Arrays.setAll(args, place -> read(call.with().get(place), types[place]));
+        return Objects.toString(invoke(method, invoke(face.getAccessor(), workplace), args), "");
+    }
+
+    private static EngineException unknown() {
+        return new EngineException.NotPermitted("nodes.other-release", Map.of());
+    }
+
+    private static Object read(JsonNode argument, Type type) {
+        try {
+            return JSON.treeToValue(argument, JSON.constructType(type));
+        } catch (JsonProcessingException e) { // its message quotes the argument, which may be personal
+            throw new IllegalArgumentException("an argument of another node is no " + type.getTypeName());
+        }
+    }
+
+    private static Object invoke(Method method, Object on, Object... args) {
+        try {
+            return method.invoke(on, args);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(e.getCause());
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("a face is public", e);
+        }
+    }
+}

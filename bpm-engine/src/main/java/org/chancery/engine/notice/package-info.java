@@ -1,0 +1,2 @@
+/** What applicants are told of their cases. */
+package org.chancery.engine.notice;

@@ -1,0 +1,2 @@
+/** Mending running cases: incidents, variables, tokens, versions. */
+package org.chancery.engine.operation;

@@ -1,0 +1,2 @@
+/** What a person may see of a case. */
+package org.chancery.engine.rights;

@@ -1,0 +1,6 @@
+package org.chancery.engine.statistics;
+
+import org.chancery.engine.Statistics;
+
+/** The face of statistics. */
+public final class StatisticsDesk implements Statistics {}

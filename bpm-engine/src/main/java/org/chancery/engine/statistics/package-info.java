@@ -1,0 +1,2 @@
+/** How often and how long, against what was promised. */
+package org.chancery.engine.statistics;

@@ -1,0 +1,37 @@
+package org.chancery.engine.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.List;
+import org.chancery.engine.Changes;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Workplace;
+import org.junit.jupiter.api.Test;
+
+class CallsTest {
+
+    @Test
+    void whatChangesSomethingCanBeAnsweredByTheNextLeader() {
+        for (RecordComponent face : Workplace.class.getRecordComponents()) {
+            List<Method> acts = Arrays.stream(face.getType().getMethods())
+                    .filter(method -> method.isAnnotationPresent(Changes.class))
+                    .toList();
+            assertThat(acts).extracting(Method::getName).doesNotHaveDuplicates();
+            assertThat(acts).allSatisfy(act -> assertThat(act.getReturnType()).isIn(void.class, String.class));
+        }
+    }
+
+    @Test
+    void anotherNodeCanAskForNothingElse() {
+        for (Act.Call call : List.of(new Act.Call("Papers", "hashCode", List.of()), new Act.Call("Engine", "close", List.of()))) {
+            assertThatThrownBy(() -> Calls.make(call, null))
+                    .isInstanceOfSatisfying(
+                            EngineException.class,
+                            refusal -> assertThat(refusal.code()).endsWith("nodes.other-release"));
+        }
+    }
+}
