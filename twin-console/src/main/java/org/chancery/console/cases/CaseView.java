@@ -1,40 +1,28 @@
 package org.chancery.console.cases;
 
-import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
-import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.router.BeforeEvent;
 import com.vaadin.flow.router.HasUrlParameter;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
-import org.chancery.console.diagram.Diagram;
 import org.chancery.console.erasures.ErasureWords;
 import org.chancery.console.erasures.OwnErasure;
-import org.chancery.console.inbox.InboxView;
-import org.chancery.console.shell.Facts;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.ShardAddress;
 import org.chancery.console.shell.TermNames;
-import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
@@ -60,23 +48,20 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
     }
 
     private final transient Engine engine;
-    private final transient Shards shards;
     private final transient ModelTexts texts;
     private final transient OfficeTime time;
     private final transient People people;
     private final Div past = new Div();
-    private final Div head = new Div();
-    private final Div diagramPlace = new Div();
-    private final Div standing = new Div();
-    private final Section facts = new Section();
+    private final CaseHead head;
+    private final CaseDiagram diagram;
+    private final CaseStanding standing;
+    private final CaseFacts facts;
     private final Section trail = new Section();
     private final SealPanel seal;
     private final Section seals;
     private final transient Refusals refusals;
-    private transient Drafts drafts = new Drafts();
+    private transient TypedGrounds typed = new TypedGrounds();
     private final OwnErasure own;
-    private Diagram diagram;
-    private String drawn = "";
     private transient Shown shown;
     private String number = "";
     private long at = NOW;
@@ -93,11 +78,14 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
             LiveChanges live) {
         super("case.title");
         this.engine = engine;
-        this.shards = shards;
         this.texts = texts;
         this.time = time;
         this.people = people;
         this.refusals = refusals;
+        this.head = new CaseHead(shards, time);
+        this.diagram = new CaseDiagram(engine, texts);
+        this.standing = new CaseStanding(texts);
+        this.facts = new CaseFacts(texts);
         this.seal = new SealPanel(time);
         this.seals = new Section(seal);
         this.own = new OwnErasure(engine, refusals, erasures);
@@ -105,9 +93,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         RouterLink back = new RouterLink(t("case.back"), CasesView.class);
         back.addClassName("back");
         past.addClassName("case-past");
-        diagramPlace.addClassName("diagram-place");
-        standing.addClassName("standing");
-        Div where = new Div(diagramPlace, standing);
+        Div where = new Div(diagram, standing);
         where.addClassName("where");
         Div below = new Div(facts, trail);
         below.addClassName("below");
@@ -123,7 +109,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
                 .getSingleParameter(Trail.AT)
                 .map(leaf -> leaf(caseNumber, leaf))
                 .orElse(NOW);
-        drafts = new Drafts();
+        typed = new TypedGrounds();
         told = NOW;
         past.removeAll();
         shown = null; // drawn anew, also if the address is the same
@@ -164,11 +150,11 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         Cases.View view = now.view();
         past(now);
         retitle(view.summary().title().isEmpty() ? number : view.summary().title());
-        head(view.summary());
-        diagram(view);
+        head.show(view.summary());
+        diagram.show(view);
         Elements elements = Elements.in(engine.models().diagram(view.definitionId()));
-        standing(view, elements, now.mine());
-        facts(view);
+        standing.show(view, elements, now.mine(), now.at() == NOW);
+        facts.show(view);
         seal(view, now.seal());
         trail.removeAll();
         trail.add(
@@ -211,7 +197,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
                 number,
                 now,
                 new DeviationItem.Shared(
-                        engine.seals(), number, view.definitionId(), refusals, time, people, drafts, names));
+                        engine.seals(), number, view.definitionId(), refusals, time, people, typed, names));
     }
 
     private Paragraph pageLink() {
@@ -221,112 +207,5 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         Paragraph link = new Paragraph(page, new Span(t("case.page.hint")));
         link.addClassName("case-proof");
         return link;
-    }
-
-    private void head(Cases.Summary summary) {
-        head.removeAll();
-        head.addClassName("case-head");
-        Paragraph caption = new Paragraph(summary.number());
-        caption.addClassNames("caption", "case-number");
-        H1 title = new H1(summary.title().isEmpty() ? summary.number() : summary.title());
-        Facts dates = new Facts().fact(t("case.status"), new StatusTag(summary.status()));
-        dates.addClassName("across");
-        dates.fact(t("case.started"), time.minute(summary.started(), getLocale()));
-        summary.ended()
-                .ifPresentOrElse(
-                        ended -> dates.fact(t("case.ended"), time.minute(ended, getLocale())),
-                        () -> summary.promised()
-                                .ifPresent(by -> dates.fact(t("case.promised"), time.day(by, getLocale()))));
-        summary.statutory().ifPresent(by -> dates.fact(t("case.statutory"), time.day(by, getLocale())));
-        if (shards.all().size() > 1) {
-            ShardAddress address = new ShardAddress(shards.of(number));
-            dates.fact(t("shard.title"), new Anchor(address.of("ledger"), address.shard()));
-        }
-        head.add(caption, title, dates);
-    }
-
-    private void diagram(Cases.View view) {
-        Map<String, String> names = texts.of(view.definitionId(), getLocale());
-        if (!drawn.equals(view.definitionId())) {
-            diagramPlace.removeAll();
-            diagram = new Diagram();
-            diagramPlace.add(diagram);
-            drawn = view.definitionId();
-        }
-        diagram.show(
-                engine.models().diagram(view.definitionId()),
-                t("case.diagram"),
-                names,
-                view.tokens(),
-                view.passed(),
-                view.incidents().keySet());
-    }
-
-    private void standing(Cases.View view, Elements elements, List<Tasks.Task> mine) {
-        standing.removeAll();
-        standing.add(new H2(t(at == NOW ? "case.where" : "case.past.where")));
-        Locale locale = getLocale();
-        UnorderedList now = new UnorderedList();
-        now.addClassName("tokens");
-        for (String token : view.tokens()) {
-            if (!elements.onlyWaits(token)) {
-                now.add(new ListItem(texts.element(view.definitionId(), token, "", locale)));
-            }
-        }
-        if (view.tokens().stream().anyMatch(elements.clocks()::contains)) {
-            now.add(new ListItem(t("case.clock")));
-        }
-        boolean administrator = SignedIn.actor().roles().contains(Actor.Role.ADMINISTRATOR);
-        view.incidents()
-                .forEach((element, reason) -> standing.add(new Notice(
-                        Notice.Kind.PROBLEM,
-                        t("case.stuck", texts.element(view.definitionId(), element, "", locale)),
-                        administrator ? reason : t("case.stuck.text"))));
-        standing.add(view.tokens().isEmpty() ? new Paragraph(t("case.finished")) : now);
-        Optional.ofNullable(texts.of(view.definitionId(), locale)
-                        .get("status." + view.summary().status()))
-                .ifPresent(next -> standing.add(new Paragraph(next)));
-        for (Tasks.Task task : mine) {
-            RouterLink link = new RouterLink(
-                    t("case.todo", texts.element(task.definitionId(), task.element(), task.name(), locale)),
-                    InboxView.class);
-            link.setQueryParameters(InboxView.address(InboxView.Filter.ALL, task.id()));
-            link.addClassNames("action", "primary");
-            standing.add(link);
-        }
-    }
-
-    private void facts(Cases.View view) {
-        List<Cases.Field> fields = view.fields();
-        facts.removeAll();
-        facts.add(new H2(t("case.facts")));
-        if (fields.isEmpty()) {
-            facts.add(new Paragraph(t("case.facts.none")));
-            return;
-        }
-        FieldValues values = new FieldValues(texts.of(view.definitionId(), getLocale()), key -> t(key));
-        Facts list = new Facts();
-        for (Cases.Field field : fields) {
-            String label = ModelTexts.choose(field.labels(), getLocale());
-            list.fact(label.isEmpty() ? field.name() : label, value(field, values));
-        }
-        facts.add(list);
-    }
-
-    private Component value(Cases.Field field, FieldValues values) {
-        return switch (field.state()) {
-            case SHOWN ->
-                field.value()
-                        .<Component>map(value -> values.shown(field.name(), value))
-                        .orElseGet(() -> text("–"));
-            case HIDDEN -> muted("field.hidden");
-            case ERASED -> muted("field.erased");
-        };
-    }
-
-    private Span muted(String key) {
-        Span span = text(t(key));
-        span.addClassName("muted");
-        return span;
     }
 }

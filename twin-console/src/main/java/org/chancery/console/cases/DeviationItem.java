@@ -33,7 +33,7 @@ class DeviationItem extends Div {
             Refusals refusals,
             OfficeTime time,
             People people,
-            Drafts drafts,
+            TypedGrounds typed,
             TermNames names) {}
 
     private final transient Shared with;
@@ -130,16 +130,16 @@ class DeviationItem extends Div {
                 "ground-" + Integer.toHexString(remark.place().hashCode()),
                 t("finding.ground"),
                 t("finding.ground.hint"),
-                with.drafts().of(remark.place()),
-                text -> with.drafts().keep(remark.place(), text));
+                with.typed().of(remark.place()),
+                text -> with.typed().keep(remark.place(), text));
         NativeButton propose = button("finding.propose", "plain", () -> {
             with.seals()
                     .propose(
                             SignedIn.actor(),
                             with.number(),
                             remark.place(),
-                            with.drafts().of(remark.place()));
-            with.drafts().keep(remark.place(), "");
+                            with.typed().of(remark.place()));
+            with.typed().keep(remark.place(), "");
             field.clear();
         });
         return new Div(field, propose);

@@ -1,5 +1,6 @@
 package org.chancery.console.inbox;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
@@ -46,42 +47,65 @@ class TaskPanel extends Div {
 
     private void show(Tasks.Detail detail) {
         Tasks.Task task = detail.task();
-        String name = with.texts.element(task.definitionId(), task.element(), task.name(), getLocale());
-        Paragraph caption = new Paragraph();
-        caption.addClassName("caption");
-        RouterLink number = new RouterLink(task.caseNumber(), CaseView.class, task.caseNumber());
-        number.addClassName("case-number");
-        caption.add(number);
-        Span about = new Span(task.title());
-        about.addClassName("task-subject");
-        add(caption, new H2(name), about, above, holding(task));
-        boolean mine = task.assignee().equals(Optional.of(SignedIn.actor().personId()));
-        Map<String, String> texts = with.texts.of(task.definitionId(), getLocale());
-        if (mine) {
-            add(new FormPanel(
-                    with.refusals,
-                    detail.form(),
-                    detail.values(),
-                    texts,
-                    getTranslation("inbox.task.complete"),
-                    values -> complete(task, name, values)));
-        } else {
-            CaseForm form = new CaseForm();
-            form.show(detail.form(), detail.values(), texts, true);
-            add(form);
-        }
+        Div work = new Div(above, holding(task), form(detail));
+        work.addClassName("task-work");
+        Div both = new Div(work);
+        both.addClassName("task-columns");
+        add(head(task), both);
     }
 
+    /** What the task is and what it is about. */
+    private Div head(Tasks.Task task) {
+        RouterLink number = new RouterLink(task.caseNumber(), CaseView.class, task.caseNumber());
+        number.addClassName("case-number");
+        Paragraph caption = new Paragraph(number);
+        caption.addClassName("caption");
+        Span about = new Span(task.title());
+        about.addClassName("task-subject");
+        Div head = new Div(caption, new H2(name(task)), about);
+        head.addClassName("task-head");
+        return head;
+    }
+
+    private String name(Tasks.Task task) {
+        return with.texts.element(task.definitionId(), task.element(), task.name(), getLocale());
+    }
+
+    private static boolean isMine(Tasks.Task task) {
+        return task.assignee().equals(Optional.of(SignedIn.actor().personId()));
+    }
+
+    private Component form(Tasks.Detail detail) {
+        Tasks.Task task = detail.task();
+        Map<String, String> texts = with.texts.of(task.definitionId(), getLocale());
+        if (!isMine(task)) {
+            CaseForm form = new CaseForm();
+            form.show(detail.form(), detail.values(), texts, true);
+            return form;
+        }
+        FormPanel form = new FormPanel(
+                with.refusals,
+                detail.form(),
+                detail.values(),
+                texts,
+                getTranslation("inbox.task.complete"),
+                values -> complete(task, values));
+        form.getElement().setAttribute("data-key", "form");
+        return form;
+    }
+
+    /** Who holds the task, and what can be done about that. */
     private Div holding(Tasks.Task task) {
         Span holder = new Span(with.holder(task, getLocale()));
         holder.addClassName("task-holder");
         Div bar = new Div(holder);
         bar.addClassName("holding");
-        boolean mine = task.assignee().equals(Optional.of(SignedIn.actor().personId()));
         if (task.assignee().isEmpty()) {
-            bar.add(button(
-                    "inbox.task.claim", () -> with.engine.tasks().claim(SignedIn.actor(), task.id()), "primary"));
-        } else if (mine && !task.group().isEmpty()) {
+            NativeButton claim =
+                    button("inbox.task.claim", () -> with.engine.tasks().claim(SignedIn.actor(), task.id()), "primary");
+            claim.getElement().setAttribute("data-key", "claim");
+            bar.add(claim);
+        } else if (isMine(task) && !task.group().isEmpty()) {
             bar.add(button(
                     "inbox.task.release", () -> with.engine.tasks().release(SignedIn.actor(), task.id()), "plain"));
         }
@@ -105,13 +129,13 @@ class TaskPanel extends Div {
         return button;
     }
 
-    private void complete(Tasks.Task task, String name, Map<String, Object> values) {
+    private void complete(Tasks.Task task, Map<String, Object> values) {
         with.engine.tasks().complete(SignedIn.actor(), task.id(), values);
         RouterLink follow = new RouterLink(getTranslation("inbox.task.follow"), CaseView.class, task.caseNumber());
         listener.finished(new Notice(
                 Notice.Kind.DONE,
                 getTranslation("inbox.task.done"),
-                getTranslation("inbox.task.done.text", name),
+                getTranslation("inbox.task.done.text", name(task)),
                 follow));
     }
 }

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.chancery.engine.Seals;
 
-/** What was typed and not sent, while the screen shows the same case: a change elsewhere draws it anew. */
-class Drafts {
+/** Grounds that were typed and not sent, while the screen shows the same case: a change elsewhere draws it anew. */
+class TypedGrounds {
 
     private final Map<Seals.Place, String> texts = new HashMap<>();
 
