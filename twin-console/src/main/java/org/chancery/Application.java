@@ -20,7 +20,11 @@ import org.springframework.context.annotation.Import;
 @Import({NodeParts.class, ConsoleParts.class, StartReport.class})
 @Push
 @StyleSheet(Lumo.STYLESHEET)
+@StyleSheet("console/tokens.css")
+@StyleSheet("console/icons.css")
 @StyleSheet("console/console.css")
+@StyleSheet("console/frame.css")
+@StyleSheet("console/controls.css")
 @StyleSheet("console/forms.css")
 @StyleSheet("console/lists.css")
 @StyleSheet("console/case.css")

@@ -13,13 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Looks at a page as people see it: on a desk's screen and on a phone, light and dark. Keeps a picture of each look
+ * Looks at a page as people see it: on a desk's screen, a wide one and a phone, light and dark. Keeps a picture of each look
  * and notes what nobody should have to see.
  */
 final class Gallery {
 
     private static final int PHONE = 390;
     private static final int DESK = 1280;
+    private static final int WIDE = 1440;
     private static final int HEIGHT = 800;
     private static final int TALLEST = 6000;
 
@@ -48,6 +49,7 @@ final class Gallery {
     private static final Pattern ENGLISH = Pattern.compile("\\b[A-Za-z]{3,}( [a-z]{2,}){2,}");
     private static final Pattern KEY = Pattern.compile("(?<![\\w./-])("
             + "access|applied|apply|audit|availability|case|cases|deploy|due|element|entry|erasure|erasures|failure|field|form|inbox|ledger"
+            + "|figures|keys"
             + "|login|lost|models|nav|option|org|pager|peer|person|problem|refusal|role|rule|services|session|shard|shards|status|text"
             + "|trail|transition|verify)\\.[A-Za-z][\\w.-]*");
 
@@ -90,8 +92,22 @@ final class Gallery {
                 axe(page, look, desk, scheme);
             }
         }
+        wide(page, name, language);
         page.setViewportSize(DESK, HEIGHT);
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
+    }
+
+    /** One picture a language, Chinese in the light and English in the dark; the rules were asked on the desk. */
+    private void wide(Page page, String name, String language) {
+        ColorScheme scheme = language.equals("en") ? ColorScheme.DARK : ColorScheme.LIGHT;
+        String look = "%s-%s-wide-%s".formatted(name, language, scheme.name().toLowerCase(Locale.ROOT));
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
+        page.setViewportSize(WIDE, HEIGHT);
+        sideways(page, look);
+        page.setViewportSize(WIDE, height(page));
+        page.screenshot(new Page.ScreenshotOptions()
+                .setPath(folder.resolve(look + ".png"))
+                .setAnimations(ScreenshotAnimations.DISABLED));
     }
 
     /** So tall that all of it is seen at once; the layout scrolls inside the window. */

@@ -55,6 +55,7 @@ public class CasesView extends Screen implements BeforeEnterObserver {
         go.addClassName("action");
         Div bar = new Div(search, go);
         bar.addClassName("search-bar");
+        bar.getElement().setAttribute("data-key", "search");
         bar.getElement().setAttribute("role", "search");
         add(new H1(t(applicant ? "cases.mine" : "cases.title")), bar, new ShardsLeftOut(shards, live), list);
         live.refresh(this, this::show);

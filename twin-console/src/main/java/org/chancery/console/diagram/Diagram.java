@@ -1,5 +1,6 @@
 package org.chancery.console.diagram;
 
+import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Tag;
 import com.vaadin.flow.component.dependency.JsModule;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.chancery.console.shell.BundledScripts;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A BPMN 2.0 diagram that can be moved and zoomed, not changed. Its content is always told in words beside it. */
@@ -19,6 +21,11 @@ public class Diagram extends Component {
     private static final long serialVersionUID = 1;
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String ELEMENT = "element.";
+
+    @Override
+    protected void onAttach(AttachEvent attached) {
+        BundledScripts.DIAGRAM.load(attached.getUI());
+    }
 
     /**
      * @param xml BPMN 2.0 XML

@@ -9,6 +9,7 @@ import com.vaadin.flow.dom.DomEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.chancery.console.shell.BundledScripts;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,6 +43,10 @@ public class CaseForm extends Component {
 
     private String shown = "{}";
     private String place = "";
+
+    public CaseForm() {
+        addAttachListener(attached -> BundledScripts.FORM.load(attached.getUI()));
+    }
 
     /** One thing that is wrong: the field's key, its label, and the text to show. */
     public record Problem(String field, String label, String text) {}

@@ -7,12 +7,9 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.component.sidenav.SideNav;
-import com.vaadin.flow.component.sidenav.SideNavItem;
 import com.vaadin.flow.router.Layout;
 import com.vaadin.flow.spring.security.AuthenticationContext;
 import jakarta.annotation.security.PermitAll;
-import java.util.Set;
 import org.chancery.console.access.Account;
 import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
@@ -45,7 +42,9 @@ public class ConsoleLayout extends AppLayout {
                 toggle,
                 PublicLayout.brand(getTranslation("product.name"), getTranslation("product.line")),
                 right);
-        addToDrawer(who(person), navigation(person.roles()));
+        KeyHelp help = new KeyHelp();
+        addToNavbar(help); // a closed drawer would hide it
+        addToDrawer(who(person), new Navigation(person.roles()), help.button());
     }
 
     @Override
@@ -89,66 +88,5 @@ public class ConsoleLayout extends AppLayout {
         NativeButton button = new NativeButton(getTranslation("nav.leave"), click -> session.logout());
         button.addClassName("bare");
         return button;
-    }
-
-    private SideNav navigation(Set<Role> roles) {
-        SideNav nav = new SideNav();
-        nav.getElement().setAttribute("aria-label", getTranslation("nav.label"));
-        if (roles.contains(Role.APPLICANT)) {
-            item(nav, "nav.apply", "apply");
-            item(nav, "nav.mine", "cases");
-        }
-        if (roles.contains(Role.CLERK) || roles.contains(Role.APPLICANT)) {
-            item(nav, roles.contains(Role.CLERK) ? "nav.inbox" : "nav.asked", "inbox");
-        }
-        if (seesCases(roles)) {
-            item(nav, "nav.cases", "cases");
-        }
-        if (roles.contains(Role.ANALYST) || roles.contains(Role.ADMINISTRATOR)) {
-            item(nav, "nav.models", "models");
-        }
-        if (roles.contains(Role.DATA_OFFICER)) {
-            item(nav, "nav.erasures", "erasures");
-        }
-        item(nav, "nav.ledger", "ledger");
-        if (roles.contains(Role.AUDITOR) || roles.contains(Role.ADMINISTRATOR)) {
-            item(nav, "nav.audit", "audit");
-            item(nav, "nav.nodes", "nodes");
-        }
-        if (roles.contains(Role.ADMINISTRATOR)) {
-            item(nav, "nav.shards", "shards");
-        }
-        item(nav, "nav.verify", "verify");
-        return nav;
-    }
-
-    /** An applicant's own stand under another name; an analyst has none to see. */
-    private static boolean seesCases(Set<Role> roles) {
-        return !roles.contains(Role.APPLICANT)
-                && roles.stream()
-                        .anyMatch(Set.of(Role.CLERK, Role.AUDITOR, Role.DATA_OFFICER, Role.ADMINISTRATOR)::contains);
-    }
-
-    private void item(SideNav nav, String key, String path) {
-        SideNavItem item = new SideNavItem(getTranslation(key), path);
-        item.setMatchNested(true);
-        nav.addItem(item);
-    }
-
-    /** Where a person begins: what their role comes here for. */
-    static String home(Set<Role> roles) {
-        if (roles.contains(Role.APPLICANT)) {
-            return "apply";
-        }
-        if (roles.contains(Role.CLERK)) {
-            return "inbox";
-        }
-        if (roles.contains(Role.ANALYST)) {
-            return "models";
-        }
-        if (roles.contains(Role.DATA_OFFICER)) {
-            return "erasures";
-        }
-        return roles.contains(Role.AUDITOR) ? "audit" : "ledger";
     }
 }

@@ -3,16 +3,17 @@ package org.chancery.console.shell;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.dom.Element;
 import java.util.Locale;
 
-/** The switches for language and for light or dark, alike on every screen. */
+/** The switches for language, for large type and for light or dark, alike on every screen. */
 class Controls extends Div {
 
     private static final long serialVersionUID = 1;
 
     Controls() {
         addClassName("controls");
-        add(language(), scheme());
+        add(language(), largeType(), scheme());
     }
 
     private NativeButton language() {
@@ -28,9 +29,26 @@ class Controls extends Div {
         return button;
     }
 
+    private NativeButton largeType() {
+        NativeButton button = new NativeButton();
+        button.addClassName("bare");
+        button.setTitle(getTranslation("type.large"));
+        Element element = button.getElement()
+                .setAttribute("data-icon", "type")
+                .setAttribute("aria-label", getTranslation("type.large"))
+                .setAttribute("aria-pressed", String.valueOf(Preferences.hasLargeType()));
+        button.addClickListener(click -> {
+            boolean large = !Boolean.parseBoolean(element.getAttribute("aria-pressed"));
+            element.setAttribute("aria-pressed", String.valueOf(large));
+            Preferences.chooseLargeType(UI.getCurrent(), large);
+        });
+        return button;
+    }
+
     private NativeButton scheme() {
         NativeButton button = new NativeButton();
         button.addClassNames("bare", "scheme");
+        button.getElement().setAttribute("data-icon", "scheme");
         button.getElement().setAttribute("aria-label", getTranslation("scheme.switch"));
         button.setTitle(getTranslation("scheme.switch"));
         // Only the browser knows what 'system' comes to.

@@ -16,6 +16,6 @@ public class HomeView extends Div implements BeforeEnterObserver {
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        event.forwardTo(ConsoleLayout.home(SignedIn.current().account().roles()));
+        event.forwardTo(Navigation.home(SignedIn.current().account().roles()));
     }
 }

@@ -12,14 +12,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The language and the appearance a person chose, kept in two cookies of their browser. Without a choice the browser's
- * language and the system's light or dark hold.
+ * The language, the appearance and the keys a person chose, kept in cookies of their browser, so that they hold before
+ * the log-in too. Without a choice the browser's language and type size and the system's light or dark hold.
  */
 public final class Preferences implements VaadinServiceInitListener {
 
     private static final long serialVersionUID = 1;
     private static final String LANGUAGE = "chancery-language";
     private static final String SCHEME = "chancery-scheme";
+    private static final String TYPE = "chancery-type";
+    private static final String SINGLE_KEYS = "chancery-single-keys";
     private static final int YEAR_SECONDS = 365 * 24 * 3600;
 
     @Override
@@ -35,6 +37,7 @@ public final class Preferences implements VaadinServiceInitListener {
             String scheme = cookie(request, SCHEME).orElse("system");
             page.getDocument()
                     .selectFirst("html")
+                    .attr("data-type", type(hasLargeType(request)))
                     .attr("style", "color-scheme: " + value(scheme).getValue());
         });
         init.getSource().addUIInitListener(started -> {
@@ -54,6 +57,34 @@ public final class Preferences implements VaadinServiceInitListener {
     static void choose(UI ui, boolean dark) {
         keep(ui, SCHEME, dark ? "dark" : "light");
         ui.getPage().setColorScheme(dark ? ColorScheme.Value.DARK : ColorScheme.Value.LIGHT);
+    }
+
+    static boolean hasLargeType() {
+        return hasLargeType(VaadinService.getCurrentRequest());
+    }
+
+    private static boolean hasLargeType(VaadinRequest request) {
+        return cookie(request, TYPE).filter(type(true)::equals).isPresent();
+    }
+
+    static void chooseLargeType(UI ui, boolean large) {
+        keep(ui, TYPE, type(large));
+        ui.getPage().executeJs("document.documentElement.dataset.type = $0", type(large));
+    }
+
+    private static String type(boolean large) {
+        return large ? "large" : "usual";
+    }
+
+    /** Whether a key without Ctrl or Alt may act: speech input presses such keys unasked (WCAG 2.2, 2.1.4). */
+    static boolean hasSingleKeys() {
+        return cookie(VaadinService.getCurrentRequest(), SINGLE_KEYS)
+                .map(Boolean::parseBoolean)
+                .orElse(true);
+    }
+
+    static void chooseSingleKeys(UI ui, boolean on) {
+        keep(ui, SINGLE_KEYS, String.valueOf(on));
     }
 
     private static void keep(UI ui, String name, String value) {

@@ -38,7 +38,7 @@ final class StrangersBrowser implements AutoCloseable {
             "<!doctype html><title>t</title><link rel=icon href=data:,><script src=verify.js></script>";
 
     private static final List<String> STYLES =
-            List.of("console.css", "forms.css", "lists.css", "case.css", "pages.css");
+            List.of("tokens.css", "console.css", "frame.css", "controls.css", "forms.css", "lists.css", "case.css", "pages.css");
     private static final String WINDOW =
             "<meta name=viewport content=\"width=device-width\"><meta name=color-scheme content=\"light dark\">";
 

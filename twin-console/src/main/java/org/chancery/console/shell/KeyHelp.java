@@ -1,0 +1,91 @@
+package org.chancery.console.shell;
+
+import com.vaadin.flow.component.AttachEvent;
+import com.vaadin.flow.component.HtmlContainer;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeLabel;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.dom.Element;
+
+/**
+ * The dialog that lists the shortcuts; {@code keys.js} carries them out. A screen takes part by marking an element
+ * {@code data-key}: {@code claim} and {@code next} are pressed; {@code search}, {@code list}, {@code form} and
+ * {@code filters} get the focus, or what is current or first in them does.
+ */
+class KeyHelp extends Div {
+
+    private static final long serialVersionUID = 1;
+    private static final String ID = "key-help";
+
+    KeyHelp() {
+        H2 title = new H2(getTranslation("keys.title"));
+        title.setId(ID + "-title");
+        // in a low window the dialog would open scrolled to its first control, past all that it tells
+        title.getElement().setAttribute("tabindex", "-1").setAttribute("autofocus", true);
+        HtmlContainer dialog = new HtmlContainer(
+                "dialog", title, new Paragraph(getTranslation("keys.lead")), keys(), singleKeys(), close());
+        dialog.setId(ID);
+        dialog.addClassName("keys");
+        dialog.getElement().setAttribute("aria-labelledby", ID + "-title");
+        Span said = new Span();
+        said.setId(ID + "-said");
+        said.addClassName("heard-only");
+        said.getElement().setAttribute("aria-live", "polite").setAttribute("data-nothing", getTranslation("keys.nothing"));
+        add(dialog, said);
+    }
+
+    @Override
+    protected void onAttach(AttachEvent attached) {
+        attached.getUI().getPage().addJavaScript("context://console/keys.js");
+    }
+
+    /** Opens the dialog, wherever it is placed. */
+    NativeButton button() {
+        NativeButton button = new NativeButton(getTranslation("keys.title"));
+        button.addClassName("keys-button");
+        button.getElement().setAttribute("data-icon", "keyboard").setAttribute("aria-haspopup", "dialog");
+        return button;
+    }
+
+    private Facts keys() {
+        return new Facts()
+                .fact(getTranslation("keys.search"), key("Alt+K"))
+                .fact(getTranslation("keys.pages"), key("Alt+Shift+1…9"))
+                .fact(getTranslation("keys.next"), key("Ctrl+Alt+N"))
+                .fact(getTranslation("keys.claim"), key("Ctrl+Alt+C"))
+                .fact(getTranslation("keys.list"), key("Ctrl+Alt+L"))
+                .fact(getTranslation("keys.form"), key("Ctrl+Alt+F"))
+                .fact(getTranslation("keys.filters"), key("Ctrl+Shift+F"))
+                .fact(getTranslation("keys.help"), key("?"))
+                .fact(getTranslation("keys.escape"), key("Esc"));
+    }
+
+    private static HtmlContainer key(String keys) {
+        HtmlContainer key = new HtmlContainer("kbd");
+        key.setText(keys);
+        return key;
+    }
+
+    private NativeLabel singleKeys() {
+        Element box = new Element("input").setAttribute("type", "checkbox").setAttribute("id", ID + "-single");
+        box.setProperty("checked", Preferences.hasSingleKeys());
+        box.addPropertyChangeListener(
+                "checked",
+                "change",
+                change -> Preferences.chooseSingleKeys(UI.getCurrent(), box.getProperty("checked", true)));
+        NativeLabel label = new NativeLabel();
+        label.getElement().appendChild(box, Element.createText(getTranslation("keys.single")));
+        return label;
+    }
+
+    private NativeButton close() {
+        NativeButton close = new NativeButton(getTranslation("keys.close"));
+        close.setId(ID + "-close");
+        close.addClassName("action");
+        return close;
+    }
+}

@@ -1,0 +1,132 @@
+package org.chancery.console.shell;
+
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.APPLICANT;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.CLERK;
+import static org.chancery.engine.Actor.Role.DATA_OFFICER;
+import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
+import static org.chancery.engine.Actor.Role.SUPERVISOR;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.Nav;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.UnorderedList;
+import com.vaadin.flow.router.AfterNavigationEvent;
+import com.vaadin.flow.router.AfterNavigationObserver;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.Actor.Role;
+
+/** The pages that a person's roles lead to, in groups. It only shows the way: each view says itself whom it admits. */
+class Navigation extends Nav implements AfterNavigationObserver {
+
+    private static final long serialVersionUID = 1;
+
+    /** One line a page. Of two lines for one path the first that fits the person holds. */
+    static final List<Item> ITEMS = List.of(
+            item("nav.apply", "apply", Group.WORK, "apply", APPLICANT),
+            item("nav.mine", "cases", Group.WORK, "case", APPLICANT),
+            item("nav.inbox", "inbox", Group.WORK, "inbox", CLERK),
+            item("nav.asked", "inbox", Group.WORK, "inbox", APPLICANT),
+            item("nav.cases", "cases", Group.WORK, "case", CLERK, SUPERVISOR, PROCESS_OPERATOR),
+            item("nav.cases", "cases", Group.WORK, "case", AUDITOR, DATA_OFFICER, ADMINISTRATOR),
+            item("nav.erasures", "erasures", Group.WORK, "erase", DATA_OFFICER),
+            item("nav.models", "models", Group.PROCESSES, "diagram", ANALYST, ADMINISTRATOR),
+            item("nav.ledger", "ledger", Group.TRUST, "ledger", Role.values()),
+            item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),
+            item("nav.nodes", "nodes", Group.TRUST, "nodes", AUDITOR, ADMINISTRATOR),
+            item("nav.shards", "shards", Group.TRUST, "layers", ADMINISTRATOR),
+            item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()));
+
+    /** What each role comes here for; of a person's roles the first decides. */
+    static final List<Map.Entry<Role, String>> HOMES = List.of(
+            Map.entry(APPLICANT, "apply"),
+            Map.entry(CLERK, "inbox"),
+            Map.entry(SUPERVISOR, "cases"),
+            Map.entry(PROCESS_OPERATOR, "cases"),
+            Map.entry(ANALYST, "models"),
+            Map.entry(DATA_OFFICER, "erasures"),
+            Map.entry(AUDITOR, "audit"));
+
+    private static final int DIGITS = 9;
+
+    /** In the order in which they are shown. */
+    enum Group {
+        WORK,
+        SUPERVISION,
+        PROCESSES,
+        TRUST,
+        PERSONAL
+    }
+
+    /** @param icon a name of icons.css */
+    record Item(String key, String path, Group group, String icon, Set<Role> roles) {}
+
+    private final LinkedHashMap<String, Anchor> links = new LinkedHashMap<>();
+
+    Navigation(Set<Role> roles) {
+        addClassNames("navigation", "dense");
+        setAriaLabel(getTranslation("nav.label"));
+        List<Item> shown = shownTo(roles);
+        shown.stream().map(Item::group).distinct().forEach(group -> {
+            Paragraph name = new Paragraph(getTranslation("nav.group." + group));
+            name.setId("nav-" + group);
+            UnorderedList list = new UnorderedList();
+            list.getElement().setAttribute("aria-labelledby", "nav-" + group);
+            shown.stream().filter(item -> item.group() == group).forEach(item -> list.add(new ListItem(link(item))));
+            add(name, list);
+        });
+    }
+
+    private static Item item(String key, String path, Group group, String icon, Role... roles) {
+        return new Item(key, path, group, icon, Set.of(roles));
+    }
+
+    static List<Item> shownTo(Set<Role> roles) {
+        Map<String, Item> byPath = new LinkedHashMap<>();
+        ITEMS.stream()
+                .filter(item -> !Collections.disjoint(item.roles(), roles))
+                .forEach(item -> byPath.putIfAbsent(item.path(), item));
+        return byPath.values().stream()
+                .sorted(Comparator.comparing(Item::group))
+                .toList();
+    }
+
+    static String home(Set<Role> roles) {
+        return HOMES.stream()
+                .filter(home -> roles.contains(home.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse("ledger");
+    }
+
+    private Anchor link(Item item) {
+        Anchor link = new Anchor(item.path(), getTranslation(item.key()));
+        link.getElement().setAttribute("data-icon", item.icon());
+        links.put(item.path(), link);
+        if (links.size() <= DIGITS) {
+            link.getElement().setAttribute("aria-keyshortcuts", "Alt+Shift+" + links.size());
+            link.setTitle("Alt+Shift+" + links.size());
+        }
+        return link;
+    }
+
+    /** Marks the page that is shown, or the nearest one above it. */
+    @Override
+    public void afterNavigation(AfterNavigationEvent event) {
+        String here = event.getLocation().getPath() + "/";
+        links.values().forEach(link -> link.getElement().removeAttribute("aria-current"));
+        Optional<String> nearest = links.keySet().stream()
+                .filter(path -> here.startsWith(path + "/"))
+                .max(Comparator.comparing(String::length));
+        nearest.ifPresent(path -> links.get(path).getElement().setAttribute("aria-current", "page"));
+    }
+}

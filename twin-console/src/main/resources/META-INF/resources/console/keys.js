@@ -1,0 +1,100 @@
+// The shortcuts that KeyHelp lists. They act in the browser alone, on what a screen has marked with data-key.
+(() => {
+  const KEYS = {
+    'Alt+K': 'search',
+    'Ctrl+Alt+N': 'next',
+    'Ctrl+Alt+C': 'claim',
+    'Ctrl+Alt+L': 'list',
+    'Ctrl+Alt+F': 'form',
+    'Ctrl+Shift+F': 'filters',
+  };
+  const PRESSED = ['next', 'claim'];
+  /** Where search and the next task are found by whoever asks for them on another page. */
+  const ELSEWHERE = { search: ['inbox', 'cases'], next: ['inbox'] };
+  const FIELDS = 'input, select, textarea';
+  const CONTROLS = `a[href], button, summary, ${FIELDS}, [tabindex='0']`;
+  const PATIENCE_MILLIS = 10_000;
+
+  const help = () => document.getElementById('key-help');
+  const usable = (element) => !element.disabled && element.checkVisibility({ visibilityProperty: true });
+  const first = (within, selector) => [...within.querySelectorAll(selector)].find(usable);
+
+  function marked(name) {
+    const all = [...document.querySelectorAll(`[data-key='${name}']`)];
+    if (!all.some(usable) && !PRESSED.includes(name)) all[0]?.closest('details')?.setAttribute('open', '');
+    return all.find(usable);
+  }
+
+  function act(name, element) {
+    if (PRESSED.includes(name)) {
+      element.focus();
+      element.click();
+      return;
+    }
+    if (element.matches('details')) element.open = true;
+    const best = name === 'form' || name === 'search' ? FIELDS : 'a[aria-current], [aria-current] a[href]';
+    const target = element.matches(CONTROLS) ? element : (first(element, best) ?? first(element, CONTROLS) ?? element);
+    if (!target.matches(CONTROLS)) target.tabIndex = -1;
+    target.focus();
+    if (name === 'search') target.select?.();
+  }
+
+  /** Leads to the page that has it, and puts the focus there: what is pressed, a person has seen first. */
+  function seek(name) {
+    const link = (ELSEWHERE[name] ?? []).map((path) => document.querySelector(`.navigation a[href='${path}']`)).find(Boolean);
+    if (!link || (link.hasAttribute('aria-current') && link.href === location.href)) return false;
+    const watch = new MutationObserver(() => {
+      const element = marked(name);
+      if (!element) return;
+      watch.disconnect();
+      if (PRESSED.includes(name)) element.focus();
+      else act(name, element);
+    });
+    watch.observe(document.body, { childList: true, subtree: true });
+    setTimeout(() => watch.disconnect(), PATIENCE_MILLIS);
+    link.click();
+    return true;
+  }
+
+  function sayNothingHere() {
+    const said = document.getElementById('key-help-said');
+    said.textContent = said.dataset.nothing;
+    setTimeout(() => (said.textContent = ''), PATIENCE_MILLIS);
+  }
+
+  /** By the letter where there is one; Option on a Mac and Shift with a digit make other signs, so by the place then. */
+  function chord(event) {
+    const key = /^[a-z]$/i.test(event.key) ? event.key.toUpperCase() : event.code.replace(/^(Key|Digit)/, '');
+    return [event.ctrlKey && 'Ctrl', event.altKey && 'Alt', event.shiftKey && 'Shift', key].filter(Boolean).join('+');
+  }
+
+  function asksForHelp(event) {
+    const [target] = event.composedPath();
+    const types = target.isContentEditable || target.matches?.(`:is(${FIELDS}):not([type='checkbox'], [type='radio'])`);
+    const plain = !event.ctrlKey && !event.altKey;
+    return ['?', '？'].includes(event.key) && plain && !types && document.getElementById('key-help-single').checked;
+  }
+
+  document.addEventListener('keydown', (event) => {
+    // AltGr is Ctrl+Alt to Windows, and writes letters there; filling in a password sends events without a key.
+    if (!help() || !event.code || event.isComposing || event.metaKey || event.repeat) return;
+    if (event.getModifierState('AltGraph') && navigator.userAgent.includes('Windows')) return;
+    if (document.querySelector('dialog:modal')) return;
+    const name = KEYS[chord(event)];
+    const page = document.querySelector(`.navigation a[aria-keyshortcuts='${CSS.escape(chord(event))}']`);
+    if (name) {
+      const element = marked(name);
+      if (element) act(name, element);
+      else if (!seek(name)) sayNothingHere();
+    } else if (page) page.click();
+    else if (asksForHelp(event)) help().showModal();
+    else return;
+    event.preventDefault();
+  });
+
+  // A dialog gives the focus back by itself, however it is closed.
+  document.addEventListener('click', ({ target }) => {
+    if (target.closest('.keys-button')) help().showModal();
+    if (target.closest('#key-help-close')) help().close();
+  });
+})();
