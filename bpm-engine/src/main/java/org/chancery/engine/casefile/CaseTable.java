@@ -11,9 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.chancery.engine.Cases;
+import org.chancery.engine.gate.VersionInForce;
+import org.chancery.engine.image.SchemaVersions;
 
 /** The table {@code CH_CASE}. Every write names its row by primary key, so that its row image follows from it. */
 public final class CaseTable {
+
+    private static final int LONGEST_JURISDICTION = 64;
 
     private final Connection connection;
 
@@ -46,6 +50,25 @@ public final class CaseTable {
 
     public void root(String number, String rootId) {
         Sql.change(connection, "update CH_CASE set ROOT_ID_ = ? where NUMBER_ = ?", rootId, number);
+    }
+
+    /** Notes for which jurisdiction a case was filed, once all nodes know that column. */
+    public void jurisdiction(String number, String code) {
+        if (!code.isEmpty() && VersionInForce.of(connection) > SchemaVersions.FIRST) {
+            String kept = code.substring(0, Math.min(code.length(), LONGEST_JURISDICTION));
+            Sql.change(connection, "update CH_CASE set JURISDICTION_ = ? where NUMBER_ = ?", kept, number);
+        }
+    }
+
+    /** Empty if its service knows of none, or it was filed before they were noted. */
+    public Optional<String> jurisdiction(String number) {
+        return Sql.ask(
+                        connection,
+                        "select JURISDICTION_ from CH_CASE where NUMBER_ = ? and JURISDICTION_ is not null",
+                        row -> row.getString(1),
+                        number)
+                .stream()
+                .findFirst();
     }
 
     public void title(String number, String title) {
@@ -92,17 +115,20 @@ public final class CaseTable {
     }
 
     /**
-     * Cases of one applicant or in which one of these groups has or had a task, newest first.
+     * Cases of one applicant or of these seats in which one of their groups has or had a task, newest first.
      *
      * @param query part of the number or title, in any case; empty for all
      */
-    public List<CaseFile> visibleTo(String applicant, Collection<String> groups, String query, int offset, int limit) {
+    public List<CaseFile> visibleTo(String applicant, List<Seat> seats, String query, int offset, int limit) {
         List<Object> values = new ArrayList<>(List.of(applicant));
-        String worked = "";
-        if (!groups.isEmpty()) {
-            worked = " or exists (select 1 from ACT_HI_IDENTITYLINK l where l.ROOT_PROC_INST_ID_ = c.ROOT_ID_"
-                    + " and l.TYPE_ = 'candidate' and l.GROUP_ID_ in (" + marks(groups.size()) + "))";
-            values.addAll(groups);
+        StringBuilder worked = new StringBuilder();
+        for (Seat seat : seats) {
+            if (!seat.groups().isEmpty()) {
+                worked.append(" or " + seat.covers("c", values)
+                        + " and exists (select 1 from ACT_HI_IDENTITYLINK l where l.ROOT_PROC_INST_ID_ = c.ROOT_ID_"
+                        + " and l.TYPE_ = 'candidate' and l.GROUP_ID_ in (" + marks(seat.groups().size()) + "))");
+                values.addAll(seat.groups());
+            }
         }
         return page("(c.APPLICANT_ = ?" + worked + ")", values, query, offset, limit);
     }

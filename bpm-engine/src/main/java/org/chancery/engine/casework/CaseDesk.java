@@ -12,9 +12,9 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseLeaves;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Transactions;
-import org.chancery.engine.rights.CaseRights.Sight;
-import org.chancery.engine.identity.Duty;
 import org.chancery.engine.rights.CaseRights;
+import org.chancery.engine.rights.CaseRights.Sight;
+import org.chancery.engine.task.Standing;
 import org.chancery.ledger.CasePage;
 import org.chancery.ledger.Receipt;
 
@@ -60,7 +60,7 @@ final class CaseDesk implements Cases {
             CaseTable cases = new CaseTable(connection);
             List<CaseFile> found = CaseRights.seesAll(actor)
                     ? cases.all(query, offset, limit)
-                    : cases.visibleTo(actor.personId(), Duty.departments(actor), query, offset, limit);
+                    : cases.visibleTo(actor.personId(), Standing.of(actor).seats(), query, offset, limit);
             return found.stream().map(CaseFile::summary).toList();
         });
     }

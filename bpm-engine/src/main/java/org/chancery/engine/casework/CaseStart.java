@@ -120,6 +120,7 @@ final class CaseStart {
                     definition.getKey(), taken -> cases.byNumber(taken).isPresent());
             cases.insert(caseFile(
                     actor, definition, title(form, values, definition), number, once.key(), once.content(told)));
+            cases.jurisdiction(number, jurisdiction);
             Map<String, Object> variables = new HashMap<>();
             variables.put("applicant", actor.personId());
             variables.put("caseNumber", number);

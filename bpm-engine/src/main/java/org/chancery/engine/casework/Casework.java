@@ -45,6 +45,7 @@ import org.chancery.engine.model.ModelCheck;
 import org.chancery.engine.shard.OwnShard;
 import org.chancery.engine.shard.RegistryDesk;
 import org.chancery.engine.task.DutyParseListener;
+import org.chancery.engine.task.DutySession;
 import org.chancery.engine.task.TaskDesk;
 import org.chancery.engine.rights.CaseRights;
 import org.chancery.ledger.Leaf;
@@ -129,6 +130,7 @@ public final class Casework {
         listeners.add(new CaseParseListener(new CaseListener(config.clock())));
         listeners.add(new DutyParseListener());
         engine.setCustomPreBPMNParseListeners(listeners);
+        engine.setCustomSessionFactories(List.of(DutySession.factory(shard, config.clock())));
 
         ModelCheck check = new ModelCheck(workNames(), config.checks().keySet());
         engine.setCustomPreDeployers(List.of(new DeploymentGuard(check)));

@@ -66,7 +66,7 @@ record WorkplaceDesks(
     }
 
     private Duties duties() {
-        return new DutyDesk();
+        return new DutyDesk(transactions, shard, tasks, models, config.clock());
     }
 
     private Operations operations() {

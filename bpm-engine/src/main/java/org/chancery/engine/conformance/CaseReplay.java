@@ -12,6 +12,8 @@ final class CaseReplay {
     /** Told of a case without moving it in its model. */
     private static final Set<String> MOVE_NOTHING = Set.of(
             "entered",
+            "delegated",
+            "defects-notice",
             "status",
             "incident",
             "incident-resolved",

@@ -45,6 +45,7 @@ final class Interventions extends RuntimeServiceImpl {
 
     /** An act on this process by whoever acts now. */
     static Transition told(String type, ExecutionEntity process, ModelHashes.Model model) {
+        InterventionGuard.ask(process);
         return Annotations.of(type, ClockUtil.getCurrentTime().toInstant(), model, process.getRootProcessInstanceId())
                 .at(model.key())
                 .visit(process.getProcessInstanceId())

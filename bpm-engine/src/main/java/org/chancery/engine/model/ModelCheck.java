@@ -29,6 +29,7 @@ public final class ModelCheck {
             new ClassNameRule(),
             new ExpressionRule(),
             new DutyRule(),
+            new SeparationRule(),
             new FlowRule(),
             new ReservedNameRule(),
             new ReferenceRule(),

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.casefile.CaseFile;
@@ -14,6 +15,7 @@ import org.chancery.engine.form.FormField;
 import org.chancery.engine.identity.Duty;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.model.ProcessFile;
+import org.chancery.engine.task.Standing;
 import org.operaton.bpm.engine.TaskService;
 import org.operaton.bpm.engine.task.Task;
 
@@ -76,22 +78,30 @@ public final class CaseRights {
             return Optional.of(new Sight(false, own, Optional.empty()));
         }
         return worked(actor, file, cases)
-                ? Optional.of(new Sight(false, shownByOpenTasks(actor, file), Optional.of(concern(actor, file))))
+                ? Optional.of(new Sight(false, shownByOpenTasks(actor, file), Optional.of(concern(groups(actor, file, cases), file))))
                 : Optional.empty();
     }
 
     private static boolean worked(Actor actor, CaseFile file, CaseTable cases) {
-        return cases.worked(file.rootId(), Duty.departments(actor));
+        return cases.worked(file.rootId(), groups(actor, file, cases));
+    }
+
+    /** The groups for which this person works on such a case, in their own seat or as a deputy. */
+    private static Set<String> groups(Actor actor, CaseFile file, CaseTable cases) {
+        return Standing.of(actor).seats().stream()
+                .filter(seat -> seat.covers(file, cases))
+                .flatMap(seat -> seat.groups().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Fields of the applicant's forms and of this person's departments' forms, and what any department decided. */
-    private Set<String> concern(Actor actor, CaseFile file) {
+    private Set<String> concern(Set<String> departments, CaseFile file) {
         ProcessFile process = files.process(file.definitionId());
         Set<String> concern = new HashSet<>();
         process.startForm().ifPresent(form -> fields(file, form).forEach(field -> concern.add(field.key())));
         process.taskForms().forEach((task, form) -> {
             Set<String> groups = process.taskGroups().getOrDefault(task, Set.of());
-            boolean own = !Collections.disjoint(groups, Duty.departments(actor));
+            boolean own = !Collections.disjoint(groups, departments);
             // A form of the applicant also tells the applicant what the office found; that is not what they entered.
             boolean entered = groups.isEmpty();
             fields(file, form).stream()
@@ -120,7 +130,7 @@ public final class CaseRights {
             Duty duty = Duty.of(tasks.getIdentityLinksForTask(task.getId()), task.getAssignee());
             String form =
                     files.process(task.getProcessDefinitionId()).taskForms().get(task.getTaskDefinitionKey());
-            if (form != null && duty.fallsTo(actor, Optional.of(file.applicant()))) {
+            if (form != null && !Standing.of(actor).seatsFor(duty, Optional.of(file)).isEmpty()) {
                 files.form(task.getProcessDefinitionId(), form).fields().stream()
                         .map(FormField::key)
                         .forEach(shown::add);

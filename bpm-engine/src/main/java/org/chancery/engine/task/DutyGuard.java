@@ -4,13 +4,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Duties.Member;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.casefile.CaseFile;
-import org.chancery.engine.casefile.CaseTable;
-import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.casefile.CaseTransitions;
+import org.chancery.engine.casefile.Seat;
 import org.chancery.engine.identity.Acting;
 import org.chancery.engine.identity.Duty;
+import org.chancery.engine.organisation.StaffTable;
 import org.operaton.bpm.engine.delegate.DelegateTask;
 import org.operaton.bpm.engine.delegate.TaskListener;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -22,10 +23,12 @@ import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
  * console, the REST address and a job alike.
  *
  * <ul>
- *   <li>Only a member of the department it is offered to, acting for that department, or the person it falls to, may
- *       take or complete it; only its holder may complete or give it back.
- *   <li>Nobody decides on an application of their own.
- *   <li>An administrator may take it from its holder or hand it over, but not complete it.
+ *   <li>Only a member of the department it is offered to, acting for that department and within their jurisdictions, or
+ *       the person it falls to, may take or complete it; only its holder may complete, give back or delegate it.
+ *   <li>A deputy may do what the absent person may, and the record says for whom.
+ *   <li>Nobody decides on an application of their own, and nobody does two steps that the model keeps apart.
+ *   <li>A supervisor of its group or an administrator may take it from its holder or hand it over, to somebody who could
+ *       take it. That gives no right to complete it.
  *   <li>Nobody completes it without a name.
  * </ul>
  */
@@ -43,13 +46,17 @@ final class DutyGuard implements TaskListener {
     }
 
     private static void completed(TaskEntity task, Actor actor) {
-        Duty duty = duty(task);
-        permitted(task, duty, actor);
-        if (!duty.isHeldBy(actor)) {
-            throw duty.holder()
+        TaskRights rights = TaskRights.of(task, actor);
+        Seat seat = Optional.ofNullable(DutySession.current().stoodIn.get(task.getId()))
+                .orElseGet(rights::ownSeat);
+        if (!rights.duty().isHeldBy(actor)) {
+            throw rights.duty()
+                    .holder()
                     .<RuntimeException>map(DutyGuard::held)
                     .orElseGet(() -> new NotPermitted("task.not-claimed", Map.of()));
         }
+        new FourEyes(task.getExecution()).done(task.getTaskDefinitionKey(), actor.personId(), seat.personId());
+        DefectsNotice.answered(task.getExecution(), task.getTaskDefinitionKey());
     }
 
     private static void assigned(TaskEntity task, Actor actor) {
@@ -60,14 +67,53 @@ final class DutyGuard implements TaskListener {
         if (created || before.equals(after)) {
             return; // the model's own assignment, made while another task was completed
         }
-        if (!before.isEmpty() && !before.equals(actor.personId()) && !actor.is(Role.ADMINISTRATOR)) {
+        boolean takes = after.equals(actor.personId());
+        Duty now = duty(task);
+        // A task of no group falls to whoever is named, so there it is asked of the new holder.
+        String holder = takes && now.groups().isEmpty() && before.isEmpty() ? after : before;
+        TaskRights rights = new TaskRights(
+                task, new Duty(now.groups(), now.persons(), Optional.of(holder).filter(id -> !id.isEmpty())), actor);
+        if (!before.isEmpty() && !rights.holds() && !rights.oversees()) {
             throw held(before);
         }
-        if (after.equals(actor.personId())) {
-            permitted(task, duty(task), actor);
-        } else if (!after.isEmpty() && !actor.is(Role.ADMINISTRATOR)) {
+        Optional<Seat> taken =
+                takes ? Optional.of(rights.seat()) : rights.lentBy(after).filter(seat -> before.isEmpty());
+        taken.ifPresent(rights::refuseBarred);
+        if (taken.isEmpty() && !after.isEmpty()) {
+            handedOver(rights, actor, after);
+        }
+        taken.or(() -> rights.lentBy(before))
+                .filter(seat -> !seat.personId().equals(actor.personId()))
+                .ifPresent(seat -> stoodIn(task, seat));
+    }
+
+    private static void handedOver(TaskRights rights, Actor actor, String to) {
+        Optional<Member> colleague =
+                DutySession.organisation(DutySession.connection(), main -> new StaffTable(main).find(to));
+        // Whom the engine cannot answer for, only an administrator names; completing is checked all the same.
+        boolean may = colleague.isPresent()
+                ? rights.oversees() || rights.holds() && rights.sees()
+                : actor.is(Role.ADMINISTRATOR);
+        if (!may) {
             throw new NotPermitted("task.assign-others", Map.of());
         }
+        if (rights.isOwnCase()) {
+            throw new NotPermitted("task.own-case", Map.of());
+        }
+        Optional<NotPermitted> against = colleague.isPresent() ? rights.against(colleague.get()) : rights.against(to);
+        if (against.isPresent()) {
+            throw against.get();
+        }
+    }
+
+    private static void stoodIn(TaskEntity task, Seat seat) {
+        DutySession.current().stoodIn.put(task.getId(), seat);
+        CaseTransitions transitions = new CaseTransitions(
+                DutySession.connection(), task.getExecution().getRootProcessInstanceId());
+        transitions.add(transitions
+                .of("stood-in")
+                .with("element", task.getTaskDefinitionKey())
+                .naming("for", seat.personId()));
     }
 
     /** A task that this very transaction creates has no revision in the database to change. */
@@ -78,44 +124,11 @@ final class DutyGuard implements TaskListener {
                 .isTransient(task);
     }
 
-    /** Tells who holds it from within the transaction: a moment later it may have been given back. */
-    static void claimable(TaskEntity task, Actor actor) {
-        Duty duty = duty(task);
-        if (duty.holder().isPresent() && !duty.isHeldBy(actor)) {
-            permitted(task, duty, actor);
-            throw held(duty.holder().get());
-        }
-    }
-
-    /** Whether this person may take the task at all. */
-    static void permitted(TaskEntity task, Duty duty, Actor actor) {
-        permitted(applicant(task), duty, actor);
-    }
-
-    /** @param applicant person id of whoever filed the task's case */
-    static void permitted(Optional<String> applicant, Duty duty, Actor actor) {
-        if (!duty.fallsTo(actor, applicant)) {
-            throw duty.group().isEmpty()
-                    ? new NotPermitted("task.other-person", Map.of())
-                    : new NotPermitted("task.other-department", Map.of("group", duty.group()));
-        }
-        boolean official = !duty.groups().isEmpty();
-        if (official && applicant.filter(actor.personId()::equals).isPresent()) {
-            throw new NotPermitted("task.own-case", Map.of());
-        }
-    }
-
     static Duty duty(TaskEntity task) {
         return Duty.of(task.getCandidates(), task.getAssignee());
     }
 
-    private static AlreadyDone held(String holder) {
+    static AlreadyDone held(String holder) {
         return new AlreadyDone("task.held", Map.of("by", holder));
-    }
-
-    private static Optional<String> applicant(TaskEntity task) {
-        return new CaseTable(Transactions.connection(Context.getCommandContext()))
-                .byRoot(task.getExecution().getRootProcessInstanceId())
-                .map(CaseFile::applicant);
     }
 }

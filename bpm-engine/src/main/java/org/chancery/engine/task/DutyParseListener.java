@@ -1,22 +1,81 @@
 package org.chancery.engine.task;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.gate.PublicFacts;
+import org.chancery.engine.model.SeparationRule;
+import org.operaton.bpm.engine.delegate.ExecutionListener;
 import org.operaton.bpm.engine.delegate.TaskListener;
+import org.operaton.bpm.engine.impl.bpmn.behavior.ExternalTaskActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
+import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.operaton.bpm.engine.impl.task.TaskDefinition;
 import org.operaton.bpm.engine.impl.util.xml.Element;
 
-/** Puts the {@link DutyGuard} on every user task as the engine reads a model; callers cannot ask to skip it. */
+/**
+ * Puts the {@link DutyGuard} on every user task as the engine reads a model, and the other guards where the model asks
+ * for them; callers cannot ask to skip any.
+ */
 public final class DutyParseListener extends AbstractBpmnParseListener {
 
     private final TaskListener guard = new DutyGuard();
+    private final ExecutionListener notice = new DefectsNotice();
 
     @Override
     public void parseUserTask(Element element, ScopeImpl scope, ActivityImpl activity) {
         TaskDefinition task = ((UserTaskActivityBehavior) activity.getActivityBehavior()).getTaskDefinition();
         task.addBuiltInTaskListener(TaskListener.EVENTNAME_ASSIGNMENT, guard);
         task.addBuiltInTaskListener(TaskListener.EVENTNAME_COMPLETE, guard);
+    }
+
+    @Override
+    public void parseProcess(Element process, ProcessDefinitionEntity definition) {
+        Map<String, Set<String>> separate = new HashMap<>();
+        Set<String> answers = new HashSet<>();
+        all(process).forEach(element -> {
+            String id = element.attribute("id");
+            named(element, SeparationRule.SEPARATE_FROM).forEach(other -> {
+                separate.computeIfAbsent(id, key -> new HashSet<>()).add(other);
+                separate.computeIfAbsent(other, key -> new HashSet<>()).add(id);
+            });
+            Set<String> answering = named(element, SeparationRule.DEFECTS_NOTICE);
+            answers.addAll(answering);
+            if (!answering.isEmpty()) {
+                activity(definition, id)
+                        .ifPresent(gives -> gives.addBuiltInListener(ExecutionListener.EVENTNAME_START, notice));
+            }
+        });
+        separate.keySet().stream()
+                .flatMap(id -> activity(definition, id).stream())
+                .filter(step -> step.getActivityBehavior() instanceof ExternalTaskActivityBehavior)
+                .forEach(step ->
+                        step.addBuiltInListener(ExecutionListener.EVENTNAME_END, new WorkerGuard(step.getId())));
+        definition.setProperty(ModelDuties.PROPERTY, new ModelDuties(separate, answers));
+    }
+
+    private static Optional<ActivityImpl> activity(ProcessDefinitionEntity definition, String id) {
+        return Optional.ofNullable(definition.findActivity(id));
+    }
+
+    private static Stream<Element> all(Element element) {
+        return Stream.concat(Stream.of(element), element.elements().stream().flatMap(DutyParseListener::all));
+    }
+
+    /** The ids that an element's own extension properties of this name list. */
+    private static Set<String> named(Element holder, String property) {
+        Set<String> ids = new HashSet<>();
+        holder.elements().stream()
+                .filter(child -> child.getTagName().equals("extensionElements"))
+                .flatMap(DutyParseListener::all)
+                .filter(at -> at.getTagName().equals("property") && property.equals(at.attribute("name")))
+                .forEach(at -> ids.addAll(PublicFacts.names(at.attribute("value", ""))));
+        return ids;
     }
 }

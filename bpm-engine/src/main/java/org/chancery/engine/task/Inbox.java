@@ -17,6 +17,7 @@ import org.chancery.engine.Tasks.Task;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.OpenDuties;
+import org.chancery.engine.casefile.Seat;
 import org.chancery.engine.identity.Duty;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
@@ -42,9 +43,12 @@ final class Inbox {
     }
 
     private TaskQuery offeredTo(Actor actor) {
-        TaskQuery query = engine.getTaskService().createTaskQuery().or().taskAssignee(actor.personId());
+        List<Seat> seats = Standing.of(actor).seats();
+        TaskQuery query = engine.getTaskService().createTaskQuery().or();
+        query.taskAssigneeIn(seats.stream().map(Seat::personId).toArray(String[]::new));
         query.taskCandidateUser(actor.personId());
-        Set<String> departments = Duty.departments(actor);
+        Set<String> departments =
+                seats.stream().flatMap(seat -> seat.groups().stream()).collect(Collectors.toSet());
         if (!departments.isEmpty()) {
             query.taskCandidateGroupIn(List.copyOf(departments));
         }
@@ -94,9 +98,7 @@ final class Inbox {
     }
 
     static boolean mayTake(Actor actor, Duty duty, Optional<CaseFile> file) {
-        Optional<String> applicant = file.map(CaseFile::applicant);
-        boolean own = applicant.filter(actor.personId()::equals).isPresent();
-        return duty.fallsTo(actor, applicant) && (duty.groups().isEmpty() || !own);
+        return !Standing.of(actor).seatsFor(duty, file).isEmpty();
     }
 
     private Map<String, CaseFile> cases(Connection connection, List<org.operaton.bpm.engine.task.Task> tasks) {

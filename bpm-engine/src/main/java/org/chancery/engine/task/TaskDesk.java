@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
@@ -22,6 +24,7 @@ import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.CaseTransitions;
 import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casefile.PersonalEntries;
+import org.chancery.engine.casefile.Seat;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInput;
@@ -85,7 +88,7 @@ public final class TaskDesk implements Tasks {
     private Detail detail(Actor actor, String taskId) {
         return transactions.run(connection -> {
             TaskEntity task = find(connection, taskId, actor);
-            DutyGuard.permitted(task, DutyGuard.duty(task), actor);
+            TaskRights.of(task, actor).seat();
             FormSchema form = form(task);
             Optional<CaseFile> file = caseOf(connection, task);
             String key = models.files()
@@ -127,8 +130,13 @@ public final class TaskDesk implements Tasks {
     public void claim(Actor actor, String taskId) {
         act(actor, taskId, connection -> {
             TaskEntity task = find(connection, taskId, actor);
-            DutyGuard.claimable(task, actor);
-            engine.getTaskService().claim(task.getId(), actor.personId());
+            TaskRights rights = TaskRights.of(task, actor);
+            Seat seat = rights.seat();
+            // Told from within the transaction: a moment later it may have been given back.
+            if (task.getAssignee() != null && !rights.holds()) {
+                throw DutyGuard.held(task.getAssignee());
+            }
+            engine.getTaskService().claim(task.getId(), seat.personId());
         });
     }
 
@@ -163,11 +171,14 @@ public final class TaskDesk implements Tasks {
     private void complete(
             Connection connection, Actor actor, String taskId, Map<String, Object> entered, Set<String> persons) {
         TaskEntity task = find(connection, taskId, actor);
-        DutyGuard.permitted(task, DutyGuard.duty(task), actor);
+        TaskRights rights = TaskRights.of(task, actor);
+        rights.refuseBarred(rights.seat());
         FormSchema form = form(task);
         Map<String, Object> values = input.check(form, entered);
         if (task.getAssignee() == null) {
             engine.getTaskService().claim(taskId, actor.personId());
+        } else if (rights.holds() && !rights.duty().isHeldBy(actor)) {
+            engine.getTaskService().setAssignee(taskId, actor.personId()); // a deputy signs with their own name
         }
         Map<String, Object> variables = new HashMap<>();
         form.fields().stream()
@@ -208,6 +219,16 @@ public final class TaskDesk implements Tasks {
                 CasePersons.of(file),
                 field -> fields.holds(file.number(), field),
                 list -> fields.places(file.number(), list));
+    }
+
+    /** Does something to an open task, as claiming does: in one transaction, and telling who was faster. */
+    public void change(Actor actor, String taskId, BiConsumer<Connection, TaskEntity> change) {
+        act(actor, taskId, connection -> change.accept(connection, find(connection, taskId, actor)));
+    }
+
+    /** Asks something of an open task; of one that is gone it tells who completed it. */
+    public <T> T read(Actor actor, String taskId, BiFunction<Connection, TaskEntity, T> question) {
+        return transactions.run(connection -> question.apply(connection, find(connection, taskId, actor)));
     }
 
     /** Runs an act on a task in one transaction; if it fails because the task is gone, says who was faster. */
@@ -267,7 +288,10 @@ public final class TaskDesk implements Tasks {
         }
         HistoricTaskInstance past = history(taskId);
         if (past != null && past.getEndTime() != null) {
-            DutyGuard.permitted(caseOf(connection, past).map(CaseFile::applicant), duty(past), actor);
+            Optional<CaseFile> file = caseOf(connection, past);
+            if (!Inbox.mayTake(actor, duty(past), file)) {
+                throw TaskRights.refusal(Standing.of(actor), duty(past), file);
+            }
             throw done(past);
         }
         throw new NotFound("task", taskId);

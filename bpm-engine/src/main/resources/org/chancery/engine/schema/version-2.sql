@@ -12,6 +12,63 @@ alter table CH_CASE add column PAUSED_AT_ bigint;
 
 
 -- Duties
+alter table CH_CASE add column JURISDICTION_ varchar(64);
+
+create table CH_DEPARTMENT (
+    CODE_ varchar(64) not null,
+    ORG_ varchar(64) not null,
+    NAME_ varchar(255) not null,
+    JURISDICTIONS_ varchar(2000) not null,
+    primary key (CODE_)
+);
+
+create table CH_POSITION (
+    CODE_ varchar(64) not null,
+    DEPARTMENT_ varchar(64) not null,
+    NAME_ varchar(255) not null,
+    GROUPS_ varchar(2000) not null,
+    JURISDICTIONS_ varchar(2000) not null,
+    primary key (CODE_)
+);
+
+create table CH_STAFF (
+    PERSON_ID_ varchar(64) not null,
+    ORG_ varchar(64) not null,
+    ROLES_ varchar(1000) not null,
+    GROUPS_ varchar(4000) not null,
+    POSITION_ varchar(64) not null,
+    ON_DUTY_ integer not null,
+    primary key (PERSON_ID_)
+);
+
+create table CH_SUBSTITUTION (
+    ID_ varchar(64) not null,
+    ABSENT_ varchar(64) not null,
+    DEPUTY_ varchar(64) not null,
+    FROM_AT_ bigint not null,
+    UNTIL_AT_ bigint not null,
+    SERVICES_ varchar(4000) not null,
+    SET_BY_ varchar(64) not null,
+    primary key (ID_)
+);
+create index CH_SUBSTITUTION_DEPUTY on CH_SUBSTITUTION (DEPUTY_, UNTIL_AT_);
+
+-- Who had a hand in the steps that a model keeps apart.
+create table CH_HAND (
+    CASE_ varchar(64) not null,
+    PROCESS_ varchar(255) not null,
+    ELEMENT_ varchar(255) not null,
+    PERSON_ID_ varchar(64) not null,
+    primary key (CASE_, PROCESS_, ELEMENT_, PERSON_ID_)
+);
+
+create table CH_DEFECTS_NOTICE (
+    CASE_ varchar(64) not null,
+    ROUND_ integer not null,
+    GIVEN_AT_ bigint not null,
+    ANSWERED_AT_ bigint,
+    primary key (CASE_, ROUND_)
+);
 
 
 -- Operations

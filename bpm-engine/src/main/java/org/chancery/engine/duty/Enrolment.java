@@ -1,0 +1,57 @@
+package org.chancery.engine.duty;
+
+import java.sql.Connection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.casefile.CaseTransitions;
+import org.chancery.engine.identity.Duty;
+import org.chancery.engine.organisation.StaffTable;
+
+/** Keeps the list of staff as the accounts say. The record tells how many, and names nobody in public. */
+record Enrolment(OrganisationActs acts) {
+
+    /** As a model may name a group; no task is offered to any other. */
+    static final String GROUP = "[a-z][a-z0-9-]{0,63}";
+
+    void enrol(List<Actor> people) {
+        acts.inTurn(connection -> {
+            int changed = write(connection, people);
+            if (changed > 0) {
+                CaseTransitions.annotate(connection, acts.told("enrolled").with("count", changed));
+            }
+            return changed;
+        });
+    }
+
+    private static int write(Connection connection, List<Actor> people) {
+        StaffTable staff = new StaffTable(connection);
+        Map<String, Actor> listed = new HashMap<>();
+        staff.all().forEach(member -> listed.put(member.personId(), member.account()));
+        Map<String, Actor> accounts = new LinkedHashMap<>();
+        people.forEach(person -> accounts.put(person.personId(), atWork(person)));
+        accounts.values()
+                .removeIf(account -> listed.containsKey(account.personId())
+                        ? account.equals(listed.get(account.personId()))
+                        : account.groups().isEmpty());
+        for (Actor account : accounts.values()) {
+            if (listed.containsKey(account.personId())) {
+                staff.update(account);
+            } else {
+                staff.insert(account);
+            }
+        }
+        return accounts.size();
+    }
+
+    /** A provider of identities may tell of any group at all, and its name may say something about the person. */
+    private static Actor atWork(Actor person) {
+        List<String> groups = Duty.departments(person).stream()
+                .filter(group -> group.matches(GROUP))
+                .toList();
+        return new Actor(person.personId(), person.organisation(), person.roles(), Set.copyOf(groups));
+    }
+}

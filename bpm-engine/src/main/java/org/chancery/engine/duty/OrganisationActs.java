@@ -1,0 +1,48 @@
+package org.chancery.engine.duty;
+
+import java.sql.Connection;
+import java.time.Clock;
+import java.util.Map;
+import java.util.function.Function;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.casefile.CaseTransitions;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.gate.Transition;
+import org.chancery.engine.identity.Acting;
+import org.chancery.engine.shard.OwnShard;
+import org.chancery.engine.task.DutySession;
+
+/** Reads the organisation from any shard, and changes it in the main one, one act after the other. */
+record OrganisationActs(Transactions transactions, OwnShard shard, Clock clock) {
+
+    <T> T read(Function<Connection, T> question) {
+        return transactions.run(connection -> DutySession.organisation(connection, question));
+    }
+
+    /** @param act returns what its record tells */
+    void record(Actor actor, Function<Connection, Transition> act) {
+        Acting.as(
+                actor,
+                () -> inTurn(connection -> {
+                    CaseTransitions.annotate(connection, act.apply(connection));
+                    return actor;
+                }));
+    }
+
+    /** Its rules span rows that may not be there yet, so all acts wait for the row that every ledger begins with. */
+    <T> T inTurn(Function<Connection, T> act) {
+        if (!shard.isMain()) {
+            throw new NotPermitted("shards.organisation-in-main", Map.of());
+        }
+        return transactions.run(connection -> {
+            Sql.ask(connection, "select VALUE_ from CH_COUNTER where NAME_ = ? for update", row -> row.getLong(1), "");
+            return act.apply(connection);
+        });
+    }
+
+    Transition told(String type) {
+        return new Transition(type, clock.instant());
+    }
+}

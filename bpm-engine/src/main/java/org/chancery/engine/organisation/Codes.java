@@ -1,0 +1,20 @@
+package org.chancery.engine.organisation;
+
+import java.util.Collection;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Several codes in one column. */
+final class Codes {
+
+    private Codes() {}
+
+    static String joined(Collection<String> codes) {
+        return String.join(",", new TreeSet<>(codes));
+    }
+
+    /** @param column null where a join found no row */
+    static Set<String> parted(String column) {
+        return column == null || column.isEmpty() ? Set.of() : Set.of(column.split(","));
+    }
+}

@@ -1,0 +1,95 @@
+package org.chancery.engine.task;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Duties.Cover;
+import org.chancery.engine.Duties.Member;
+import org.chancery.engine.Duties.Substitution;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.casefile.Seat;
+import org.chancery.engine.identity.Duty;
+import org.chancery.engine.organisation.StaffTable;
+import org.chancery.engine.organisation.SubstitutionTable;
+
+/**
+ * Which work is somebody's at a moment. A task that a deputy takes for an absent person is held by that person, so
+ * nothing has to be given back when the period is over. Of one task, {@link TaskRights} tells all at once.
+ *
+ * @param own what their account grants and their position leaves of it
+ * @param lent the seats of those they stand in for; never what these were lent themselves
+ */
+public record Standing(Actor actor, Seat own, List<Seat> lent) {
+
+    /** @param connection of a running {@link org.chancery.engine.casefile.Transactions transaction} of any shard */
+    public static Standing of(Connection connection, Actor actor, Instant now) {
+        if (Duty.departments(actor).isEmpty()) {
+            return new Standing(actor, new Seat(actor.personId(), Set.of(), Set.of(), Set.of()), List.of());
+        }
+        return DutySession.organisation(connection, main -> {
+            StaffTable staff = new StaffTable(main);
+            Member member = staff.present(actor);
+            List<Substitution> covers =
+                    member.onDuty() ? new SubstitutionTable(main).inForce(actor.personId(), now) : List.of();
+            return new Standing(
+                    actor,
+                    seat(member, Set.of()),
+                    covers.stream()
+                            .flatMap(one -> lent(staff, one.cover(), actor).stream())
+                            .toList());
+        });
+    }
+
+    /** Now, in the transaction that runs on this thread, which reads it once. */
+    public static Standing of(Actor actor) {
+        DutySession session = DutySession.current();
+        return session.standings.computeIfAbsent(actor, who -> of(DutySession.connection(), who, session.now()));
+    }
+
+    private static Optional<Seat> lent(StaffTable staff, Cover cover, Actor deputy) {
+        return staff.find(cover.absent())
+                .filter(absent -> absent.account().organisation().equals(deputy.organisation()))
+                .map(absent -> seat(absent, cover.services()));
+    }
+
+    static Seat seat(Member member, Set<String> services) {
+        return new Seat(member.personId(), member.groups(), services, member.jurisdictions());
+    }
+
+    /** Their own first. */
+    public List<Seat> seats() {
+        return Stream.concat(Stream.of(own), lent.stream()).toList();
+    }
+
+    /** The seats in which they could do a task: its holder's first, then their own. None in a case of their own. */
+    public List<Seat> seatsFor(Duty duty, Optional<CaseFile> file) {
+        if (duty.groups().isEmpty()) {
+            return duty.fallsTo(actor, file.map(CaseFile::applicant)) ? List.of(own) : List.of();
+        }
+        if (isApplicant(actor.personId(), file)) {
+            return List.of();
+        }
+        return seats().stream()
+                .filter(seat -> reaches(seat, duty, file))
+                .sorted(Comparator.comparing(seat -> !duty.holder().equals(Optional.of(seat.personId()))))
+                .toList();
+    }
+
+    static boolean reaches(Seat seat, Duty duty, Optional<CaseFile> file) {
+        return !Collections.disjoint(seat.groups(), duty.groups())
+                && !isApplicant(seat.personId(), file)
+                && file.map(found -> seat.covers(found, new CaseTable(DutySession.connection())))
+                        .orElse(seat.services().isEmpty());
+    }
+
+    static boolean isApplicant(String personId, Optional<CaseFile> file) {
+        return file.filter(found -> found.applicant().equals(personId)).isPresent();
+    }
+}

@@ -1,0 +1,154 @@
+package org.chancery.engine.task;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Duties.Member;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.casefile.Seat;
+import org.chancery.engine.identity.Duty;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
+
+/**
+ * What one person may do with one open task. The {@link DutyGuard} refuses by it, and screens are told by it. Only
+ * within the transaction in which it was made.
+ */
+public final class TaskRights {
+
+    private final TaskEntity task;
+    private final Actor actor;
+    private final Duty duty;
+    private final Optional<CaseFile> file;
+    private final Standing standing;
+    private final List<Seat> seats;
+    private final FourEyes eyes;
+
+    /** @param duty the task's, as it is or was before a change */
+    TaskRights(TaskEntity task, Duty duty, Actor actor) {
+        this.task = task;
+        this.actor = actor;
+        this.duty = duty;
+        this.file = new CaseTable(DutySession.connection())
+                .byRoot(task.getExecution().getRootProcessInstanceId());
+        this.standing = Standing.of(actor);
+        this.seats = standing.seatsFor(duty, file);
+        this.eyes = new FourEyes(task.getExecution());
+    }
+
+    public static TaskRights of(TaskEntity task, Actor actor) {
+        return new TaskRights(task, DutyGuard.duty(task), actor);
+    }
+
+    /** @return empty if no such task is open */
+    public static Optional<TaskRights> of(String taskId, Actor actor) {
+        return Optional.ofNullable(Context.getCommandContext().getTaskManager().findTaskById(taskId))
+                .filter(task -> task.getExecution() != null)
+                .map(task -> of(task, actor));
+    }
+
+    public Duty duty() {
+        return duty;
+    }
+
+    /** Whether the task falls to them at all, in their own seat or a lent one. */
+    public boolean sees() {
+        return !seats.isEmpty();
+    }
+
+    /** Whether it falls to them and no duty of two persons bars them: only such a task is offered as the next one. */
+    public boolean mayTake() {
+        return sees() && !isBarred(seat());
+    }
+
+    /** Whether they hold it, or stand in for whoever does. */
+    public boolean holds() {
+        return duty.isHeldBy(actor) || duty.holder().flatMap(this::lentBy).isPresent();
+    }
+
+    /** Whether they may take it from its holder and give it to another. */
+    public boolean oversees() {
+        return actor.is(Role.ADMINISTRATOR) || actor.is(Role.SUPERVISOR) && Standing.reaches(standing.own(), duty, file);
+    }
+
+    public boolean isOwnCase() {
+        return Standing.isApplicant(actor.personId(), file);
+    }
+
+    /**
+     * The seat in which they act on it: its holder's, or else the first that is not barred.
+     *
+     * @throws NotPermitted if it does not fall to them
+     */
+    public Seat seat() {
+        if (seats.isEmpty()) {
+            throw refusal(standing, duty, file);
+        }
+        return holds() || seats.size() == 1
+                ? seats.getFirst()
+                : seats.stream().filter(seat -> !isBarred(seat)).findFirst().orElse(seats.getFirst());
+    }
+
+    /** Why a task falls to none of somebody's seats. */
+    static NotPermitted refusal(Standing standing, Duty duty, Optional<CaseFile> file) {
+        Actor actor = standing.actor();
+        if (duty.groups().isEmpty()) {
+            return new NotPermitted("task.other-person", Map.of());
+        }
+        if (Collections.disjoint(Duty.departments(actor), duty.groups())) {
+            return new NotPermitted("task.other-department", Map.of("group", duty.group()));
+        }
+        if (Standing.isApplicant(actor.personId(), file)) {
+            return new NotPermitted("task.own-case", Map.of());
+        }
+        return Collections.disjoint(standing.own().groups(), duty.groups())
+                ? new NotPermitted("task.other-position", Map.of())
+                : new NotPermitted("task.other-jurisdiction", Map.of());
+    }
+
+    /** The seat of this absent person, if the task falls to them through it. */
+    Optional<Seat> lentBy(String absent) {
+        return seats.stream()
+                .filter(seat -> seat != standing.own() && seat.personId().equals(absent))
+                .findFirst();
+    }
+
+    /** Their own seat. @throws NotPermitted if the task does not fall to that */
+    Seat ownSeat() {
+        if (!seats.contains(standing.own())) {
+            throw refusal(standing, duty, file);
+        }
+        return standing.own();
+    }
+
+    private boolean isBarred(Seat seat) {
+        return isBarred(actor.personId()) || isBarred(seat.personId());
+    }
+
+    private boolean isBarred(String personId) {
+        return eyes.bars(task.getTaskDefinitionKey(), personId);
+    }
+
+    /** @throws NotPermitted if they, or the one whose seat it is, did a step that is to be another person's */
+    void refuseBarred(Seat seat) {
+        eyes.refuseBarred(task.getTaskDefinitionKey(), actor.personId(), seat.personId());
+    }
+
+    /** Why the task cannot go to a member of the staff; empty if it can. */
+    public Optional<NotPermitted> against(Member colleague) {
+        return Standing.reaches(Standing.seat(colleague, Set.of()), duty, file)
+                ? against(colleague.personId())
+                : Optional.of(new NotPermitted("task.colleague-unfit", Map.of()));
+    }
+
+    /** As far as that can be told of somebody of whom nothing is known. */
+    Optional<NotPermitted> against(String personId) {
+        return isBarred(personId) ? Optional.of(new NotPermitted("task.colleague-barred", Map.of())) : Optional.empty();
+    }
+}
