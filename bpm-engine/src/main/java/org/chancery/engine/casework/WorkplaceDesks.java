@@ -74,7 +74,7 @@ record WorkplaceDesks(
     }
 
     private Statistics statistics() {
-        return new StatisticsDesk();
+        return new StatisticsDesk(transactions, models, config.clock());
     }
 
     private Notices notices() {

@@ -36,6 +36,7 @@ public final class ModelCheck {
             new PublicFactRule(),
             new WorkerVariableRule(),
             new RetentionRule(),
+            new TargetRule(),
             new JurisdictionRule(),
             new MessageRule(),
             new DecisionResultRule());

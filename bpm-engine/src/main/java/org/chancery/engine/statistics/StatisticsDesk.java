@@ -1,6 +1,61 @@
 package org.chancery.engine.statistics;
 
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Statistics;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.model.DeployedModels;
+import org.chancery.engine.model.ModelStep;
 
-/** The face of statistics. */
-public final class StatisticsDesk implements Statistics {}
+/** The figures of one shard, counted when they are asked for: nothing is kept that could differ from the rows. */
+public final class StatisticsDesk implements Statistics {
+
+    private final Transactions transactions;
+    private final DeployedModels models;
+    private final Clock clock;
+
+    public StatisticsDesk(Transactions transactions, DeployedModels models, Clock clock) {
+        this.transactions = transactions;
+        this.models = models;
+        this.clock = clock;
+    }
+
+    /** Several definitions have one file where only a form or a text was changed. */
+    @Override
+    public List<Step> steps(Actor actor, String process, String sha256, Period ended) {
+        Reach reach = Reach.of(actor);
+        List<String> definitions = transactions.run(connection -> Sql.ask(
+                connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), process));
+        return Sums.steps(definitions.stream()
+                .filter(definition -> models.files().modelHash(definition).equals(sha256))
+                .flatMap(definition -> steps(reach, process, definition, ended)));
+    }
+
+    /** A transaction for each step, so that none holds its connection for long. */
+    private Stream<Step> steps(Reach reach, String process, String definition, Period ended) {
+        Instant now = clock.instant();
+        Map<String, Set<String>> groups = models.files().process(definition).taskGroups();
+        StepCounts counts = transactions.run(connection -> new StepCounts(connection, definition));
+        return ModelStep.of(models.diagram(definition), process).stream()
+                .filter(step -> reach.hasStepOf(groups.getOrDefault(step.id(), Set.of())))
+                .map(step -> transactions.run(connection -> counts.count(connection, step, ended, now)));
+    }
+
+    @Override
+    public List<Open> open(Actor actor) {
+        Reach reach = Reach.of(actor);
+        return transactions.run(connection -> new CaseCounts(connection, reach).open(clock.instant()));
+    }
+
+    @Override
+    public List<Closed> closed(Actor actor, Period period) {
+        Reach reach = Reach.of(actor);
+        return transactions.run(connection -> new CaseCounts(connection, reach).closed(period));
+    }
+}

@@ -1,0 +1,68 @@
+package org.chancery.engine.statistics;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.chancery.engine.Durations;
+import org.chancery.engine.Durations.Band;
+import org.chancery.engine.Statistics.Closed;
+import org.chancery.engine.Statistics.Open;
+import org.chancery.engine.Statistics.Period;
+import org.chancery.engine.casefile.Sql;
+
+/** Counts cases by how they stand to their promised limit, as the legal clock keeps it in {@code CH_CASE}. */
+record CaseCounts(Connection connection, Reach reach) {
+
+    private static final String OPEN = """
+            select SERVICE_, count(case when STANDING_ = 'on time' then 1 end),
+                count(case when STANDING_ = 'at risk' then 1 end), count(case when STANDING_ = 'late' then 1 end),
+                count(case when STANDING_ = 'paused' then 1 end), count(case when STANDING_ = 'none' then 1 end)
+            from (select SERVICE_, case
+                    when PAUSED_AT_ is not null then 'paused'
+                    when PROMISED_AT_ is null then 'none'
+                    when PROMISED_AT_ < ? then 'late'
+                    when AT_RISK_AT_ <= ? then 'at risk'
+                    else 'on time' end as STANDING_
+                from CH_CASE c where ENDED_AT_ is null and %s) s
+            group by SERVICE_ order by SERVICE_""";
+
+    private static final String MILLIS = Bands.millis("ENDED_AT_ - STARTED_AT_");
+
+    private static final String CLOSED = """
+            select SERVICE_, count(case when ENDED_AT_ <= PROMISED_AT_ then 1 end),
+                count(case when ENDED_AT_ > PROMISED_AT_ then 1 end), count(*), %1$s, max(%2$s)
+            from CH_CASE c where ENDED_AT_ >= ? and ENDED_AT_ < ? and %3$s
+            group by SERVICE_, %1$s""";
+
+    List<Open> open(Instant now) {
+        return Sql.ask(
+                connection,
+                OPEN.formatted(reach.cases()),
+                row -> new Open(
+                        row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6)),
+                andDepartments(now, now));
+    }
+
+    List<Closed> closed(Period period) {
+        return Sums.closed(Sql.ask(
+                connection,
+                CLOSED.formatted(Bands.number(MILLIS), MILLIS, reach.cases()),
+                CaseCounts::band,
+                andDepartments(period.from(), period.until()))
+                .stream());
+    }
+
+    private static Closed band(ResultSet row) throws SQLException {
+        long inTime = row.getLong(2);
+        long late = row.getLong(3);
+        Band band = new Band((int) row.getDouble(5), row.getLong(4), row.getLong(6));
+        return new Closed(row.getString(1), inTime, late, band.count() - inTime - late, new Durations(List.of(band)));
+    }
+
+    private Object[] andDepartments(Object... first) {
+        return Stream.concat(Stream.of(first), reach.departments().stream()).toArray();
+    }
+}
