@@ -71,6 +71,7 @@ public class Diagram extends Component {
                         getTranslation("diagram.here"),
                         "whole",
                         getTranslation("diagram.whole")));
-        getElement().callJsFunction("show", JSON.writeValueAsString(what));
+        // kept for scripts that add to the drawing once it is there
+        getElement().executeJs("this.drawn = this.show($0)", JSON.writeValueAsString(what));
     }
 }

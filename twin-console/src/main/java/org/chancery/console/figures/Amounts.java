@@ -1,0 +1,48 @@
+package org.chancery.console.figures;
+
+import com.vaadin.flow.component.Component;
+import java.text.NumberFormat;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Counts, shares and durations in the language of a screen. */
+record Amounts(Component screen) {
+
+    static final String NONE = "–";
+
+    String count(long count) {
+        return NumberFormat.getIntegerInstance(screen.getLocale()).format(count);
+    }
+
+    /** Rounded down to a tenth: it is not 100% while one is missing. */
+    String share(long part, long whole) {
+        return whole == 0 ? NONE : NumberFormat.getInstance(screen.getLocale()).format(part * 1000 / whole / 10.0) + "%";
+    }
+
+    String time(Optional<Duration> time) {
+        return time.map(this::time).orElse(NONE);
+    }
+
+    /** In its two largest units, rounded up: what is above a target never reads like the target. */
+    String time(Duration time) {
+        long millis = time.toMillis();
+        if (millis < 1000) {
+            return screen.getTranslation("figures.millis", millis);
+        }
+        long seconds = Math.ceilDiv(millis, 1000);
+        long minutes = Math.ceilDiv(seconds, 60);
+        long hours = Math.ceilDiv(minutes, 60);
+        if (seconds < 3600) {
+            return two(seconds / 60, "figures.minutes", seconds % 60, "figures.seconds");
+        }
+        return minutes < 24 * 60
+                ? two(minutes / 60, "figures.hours", minutes % 60, "figures.minutes")
+                : two(hours / 24, "figures.days", hours % 24, "figures.hours");
+    }
+
+    private String two(long large, String largeUnit, long small, String smallUnit) {
+        String first = large == 0 ? "" : screen.getTranslation(largeUnit, large);
+        String second = small == 0 ? "" : screen.getTranslation(smallUnit, small);
+        return (first + " " + second).strip();
+    }
+}

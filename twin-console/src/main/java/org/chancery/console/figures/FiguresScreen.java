@@ -1,0 +1,128 @@
+package org.chancery.console.figures;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.Nav;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.router.BeforeEnterEvent;
+import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.QueryParameters;
+import com.vaadin.flow.router.RouterLink;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.chancery.console.shell.OfficeTime;
+import org.chancery.console.shell.Refusals;
+import org.chancery.console.shell.Screen;
+import org.chancery.engine.Statistics.Period;
+
+/** A screen of figures: rows of choices, all of which the address holds, above what is counted for them. */
+abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
+
+    private static final long serialVersionUID = 1;
+
+    final transient OfficeTime time;
+    final transient Amounts amounts = new Amounts(this);
+    final Counting counting;
+
+    private final Div choices = new Div();
+    private QueryParameters address = QueryParameters.empty();
+    private boolean entered;
+
+    /** @param above what stands between title and choices */
+    FiguresScreen(String titleKey, OfficeTime time, Refusals refusals, Component above) {
+        super(titleKey);
+        this.time = time;
+        this.counting = new Counting(refusals);
+        addClassNames("wide", "figures");
+        choices.addClassName("figure-choices");
+        choices.getElement().setAttribute("data-key", "filters");
+        add(new H1(t(titleKey)), above, choices, counting);
+    }
+
+    /** Offers the choices and has the figures counted. */
+    abstract void show();
+
+    @Override
+    public void beforeEnter(BeforeEnterEvent event) {
+        QueryParameters before = address;
+        address = event.getLocation().getQueryParameters();
+        choices.removeAll();
+        show();
+        if (entered) { // the link that had the focus was drawn anew
+            Stream.of("service", "model", "window", "show")
+                    .filter(name -> !before.getParameters(name).equals(address.getParameters(name)))
+                    .findFirst()
+                    .ifPresent(name -> getElement()
+                            .executeJs("this.querySelector(`[data-choice=${$0}] [aria-current]`)?.focus()", name));
+        }
+        entered = true;
+    }
+
+    String chosen(String name) {
+        return address.getSingleParameter(name).orElse("");
+    }
+
+    Window offerWindows() {
+        Window chosen = Window.of(chosen("window"));
+        Map<String, String> all = new LinkedHashMap<>();
+        Stream.of(Window.values()).forEach(window -> all.put(window.code, t("figures.window." + window)));
+        offer("window", all, chosen.code);
+        return chosen;
+    }
+
+    /** @param options words by value, in their order */
+    void offer(String name, Map<String, String> options, String chosen) {
+        Span label = new Span(t("figures.choice." + name));
+        label.setId("choice-" + name);
+        Div links = new Div();
+        options.forEach((value, words) -> {
+            RouterLink link = new RouterLink(words, getClass());
+            link.setQueryParameters(with(name, value));
+            if (value.equals(chosen)) {
+                link.getElement().setAttribute("aria-current", "true");
+            }
+            links.add(link);
+        });
+        Nav row = new Nav(label, links);
+        row.getElement().setAttribute("aria-labelledby", "choice-" + name).setAttribute("data-choice", name);
+        choices.add(row);
+    }
+
+    /** The present address with one choice changed. */
+    QueryParameters with(String name, String value) {
+        Map<String, String> all = new HashMap<>();
+        address.getParameters().keySet().forEach(other -> all.put(other, chosen(other)));
+        all.put(name, value);
+        all.values().removeIf(String::isEmpty);
+        return QueryParameters.simple(all);
+    }
+
+    String counted(Period period) {
+        return t("figures.counted", time.minute(period.from(), getLocale()), time.second(period.until(), getLocale()));
+    }
+
+    Paragraph download(String file, Map<String, String> query) {
+        Anchor link = new Anchor(
+                "exports/" + file + ".csv?" + QueryParameters.simple(query).getQueryString(), t("figures.csv." + file));
+        link.setRouterIgnore(true);
+        link.getElement().setAttribute("download", true).setAttribute("data-icon", "download");
+        return new Paragraph(link);
+    }
+
+    Div empty(String text) {
+        Div empty = new Div(new Paragraph(text));
+        empty.addClassName("empty");
+        return empty;
+    }
+
+    static Paragraph hint(String text) {
+        Paragraph hint = new Paragraph(text);
+        hint.addClassName("hint");
+        return hint;
+    }
+}

@@ -1,0 +1,62 @@
+package org.chancery.console.figures;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.chancery.console.shell.ModelTexts;
+import org.chancery.engine.Models;
+import org.chancery.engine.Models.Version;
+
+/** The deployed processes and their versions, as figures are chosen by them. */
+final class Processes {
+
+    private final List<Version> newestFirst;
+    private final ModelTexts texts;
+    private final Locale locale;
+
+    Processes(Models models, ModelTexts texts, Locale locale) {
+        this.newestFirst = models.versions().stream()
+                .sorted(Comparator.comparing(Version::key).thenComparing(Version::version, Comparator.reverseOrder()))
+                .toList();
+        this.texts = texts;
+        this.locale = locale;
+    }
+
+    /** By key. */
+    Map<String, String> titles() {
+        Map<String, String> titles = new LinkedHashMap<>();
+        newestFirst.forEach(version -> titles.computeIfAbsent(
+                version.key(), key -> texts.of(version.definitionId(), locale).getOrDefault("title", key)));
+        return titles;
+    }
+
+    /** The numbers of the versions that share each file, by its hash, newest first. */
+    Map<String, String> versions(String key) {
+        return newestFirst.stream()
+                .filter(version -> version.key().equals(key))
+                .collect(Collectors.toMap(
+                        Version::sha256,
+                        version -> String.valueOf(version.version()),
+                        (later, earlier) -> earlier + ", " + later,
+                        LinkedHashMap::new));
+    }
+
+    Optional<Version> exactly(String key, String sha256) {
+        return newestFirst.stream()
+                .filter(version -> version.key().equals(key) && version.sha256().equals(sha256))
+                .findFirst();
+    }
+
+    /** The one asked for, else the newest of that process, else that of the first; empty if nothing is deployed. */
+    Optional<Version> nearest(String key, String sha256) {
+        return exactly(key, sha256)
+                .or(() -> newestFirst.stream()
+                        .filter(version -> version.key().equals(key))
+                        .findFirst())
+                .or(() -> newestFirst.stream().findFirst());
+    }
+}

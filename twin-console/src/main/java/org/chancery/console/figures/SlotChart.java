@@ -1,0 +1,74 @@
+package org.chancery.console.figures;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Span;
+import java.util.List;
+
+/** Closed cases over time as columns, the late ones hatched on top. A table beside it says the same in words. */
+class SlotChart extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    record Column(String name, long inTime, long late) {}
+
+    SlotChart(List<Column> columns) {
+        addClassName("slot-chart");
+        getElement().setAttribute("role", "img").setAttribute("aria-label", getTranslation("figures.chart"));
+        long most = columns.stream()
+                .mapToLong(column -> column.inTime() + column.late())
+                .max()
+                .orElse(0);
+        long top = roundedUp(most);
+        Amounts amounts = new Amounts(this);
+        Div plot = part("slot-plot");
+        columns.forEach(column -> plot.add(column(column, top)));
+        Div scale = part("slot-scale");
+        scale.add(new Span(amounts.count(top)), new Span(amounts.count(top / 2)), new Span("0"));
+        Div axis = part("slot-axis");
+        axis.add(new Span(columns.getFirst().name()), new Span(columns.getLast().name()));
+        if (columns.size() % 2 == 1) { // else no column stands in the middle
+            axis.addComponentAtIndex(1, new Span(columns.get(columns.size() / 2).name()));
+        }
+        Div legend = part("legend");
+        legend.add(key("in-time", getTranslation("figures.closed.in-time")), key("late", getTranslation("figures.closed.late")));
+        add(scale, plot, axis, legend);
+    }
+
+    /** To an even first digit, so that the line in the middle is a round number too. */
+    private static long roundedUp(long most) {
+        long step = 2;
+        while (most > 5 * step) {
+            step *= 10;
+        }
+        return Math.max(1, Math.ceilDiv(most, step)) * step;
+    }
+
+    private Div column(Column column, long top) {
+        Div stack = new Div();
+        stack.setTitle(getTranslation("figures.column", column.name(), column.inTime(), column.late()));
+        bar(stack, "late", column.late(), top);
+        bar(stack, "in-time", column.inTime(), top);
+        return stack;
+    }
+
+    private static void bar(Div stack, String kind, long count, long top) {
+        if (count > 0) {
+            Div bar = new Div();
+            bar.getElement().setAttribute("data-bar", kind);
+            bar.getStyle().set("height", count * 1000 / top / 10.0 + "%");
+            stack.add(bar);
+        }
+    }
+
+    private static Span key(String kind, String words) {
+        Span sample = new Span();
+        sample.getElement().setAttribute("data-bar", kind);
+        return new Span(sample, new Span(words));
+    }
+
+    private static Div part(String name) {
+        Div part = new Div();
+        part.addClassName(name);
+        return part;
+    }
+}

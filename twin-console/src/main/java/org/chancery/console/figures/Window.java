@@ -1,0 +1,86 @@
+package org.chancery.console.figures;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
+import java.time.DayOfWeek;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.chancery.engine.Statistics.Period;
+
+/** How far figures look back: so many whole minutes, hours, days, weeks or months of the office, and the one begun. */
+enum Window {
+    MINUTES("5m", 5, ChronoUnit.MINUTES, 1),
+    HOUR("1h", 12, ChronoUnit.MINUTES, 5),
+    DAY("24h", 24, ChronoUnit.HOURS, 1),
+    WEEK("7d", 7, ChronoUnit.DAYS, 1),
+    MONTH("30d", 30, ChronoUnit.DAYS, 1),
+    QUARTER("13w", 13, ChronoUnit.WEEKS, 1),
+    YEAR("1y", 12, ChronoUnit.MONTHS, 1);
+
+    /** As addresses name it. */
+    final String code;
+
+    private final int whole;
+    private final ChronoUnit unit;
+    private final int width;
+
+    Window(String code, int whole, ChronoUnit unit, int width) {
+        this.code = code;
+        this.whole = whole;
+        this.unit = unit;
+        this.width = width;
+    }
+
+    /** The month, if the code is none. */
+    static Window of(String code) {
+        return Stream.of(values())
+                .filter(window -> window.code.equals(code))
+                .findFirst()
+                .orElse(MONTH);
+    }
+
+    /** Oldest first, each beginning where the last one ends; the last has the present moment in it. */
+    List<Period> slots(Instant now, ZoneId zone) {
+        ZonedDateTime begun = begun(now.atZone(zone));
+        List<Period> slots = new ArrayList<>();
+        for (int back = whole; back >= 0; back--) {
+            Instant until = back == 0
+                    ? now.plusMillis(1)
+                    : begun.minus((back - 1L) * width, unit).toInstant();
+            slots.add(new Period(begun.minus((long) back * width, unit).toInstant(), until));
+        }
+        return slots;
+    }
+
+    Period period(Instant now, ZoneId zone) {
+        List<Period> slots = slots(now, zone);
+        return new Period(slots.getFirst().from(), slots.getLast().until());
+    }
+
+    private ZonedDateTime begun(ZonedDateTime now) {
+        return switch (unit) {
+            case MINUTES -> now.truncatedTo(unit).minusMinutes(now.getMinute() % width);
+            case WEEKS -> now.truncatedTo(ChronoUnit.DAYS).with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
+            case MONTHS -> now.truncatedTo(ChronoUnit.DAYS).withDayOfMonth(1);
+            default -> now.truncatedTo(unit);
+        };
+    }
+
+    /** A slot by its beginning, as short as an axis needs it. */
+    String name(Period slot, ZoneId zone, Locale locale) {
+        boolean english = locale.getLanguage().equals("en");
+        String pattern = switch (unit) {
+            case MINUTES -> "HH:mm";
+            case HOURS -> english ? "d MMM HH:mm" : "M月d日 HH:mm";
+            case MONTHS -> english ? "MMM yyyy" : "yyyy年M月";
+            default -> english ? "d MMM" : "M月d日";
+        };
+        return DateTimeFormatter.ofPattern(pattern, Locale.UK).format(slot.from().atZone(zone));
+    }
+}
