@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * How often and how long steps take, against their targets, and how many cases keep their limits. Analysts, process
  * operators and auditors get the figures of all; a supervisor those of the tasks offered to their departments, and of
- * the cases that have or had such a task. Anybody else gets {@link EngineException.NotPermitted}. No figure is about a
- * person.
+ * the cases that have or had such a task, in their jurisdictions. Anybody else gets
+ * {@link EngineException.NotPermitted}. No figure is about a person.
  *
  * <p>All of it only reads, on any thread. The database does the counting, in a time that grows with the period.
  */

@@ -4,8 +4,8 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.chancery.engine.Durations;
 import org.chancery.engine.Durations.Band;
 import org.chancery.engine.Statistics.Closed;
@@ -26,7 +26,7 @@ record CaseCounts(Connection connection, Reach reach) {
                     when PROMISED_AT_ < ? then 'late'
                     when AT_RISK_AT_ <= ? then 'at risk'
                     else 'on time' end as STANDING_
-                from CH_CASE c where ENDED_AT_ is null and %s) s
+                from CH_CASE c where ENDED_AT_ is null%s) s
             group by SERVICE_ order by SERVICE_""";
 
     private static final String MILLIS = Bands.millis("ENDED_AT_ - STARTED_AT_");
@@ -34,25 +34,24 @@ record CaseCounts(Connection connection, Reach reach) {
     private static final String CLOSED = """
             select SERVICE_, count(case when ENDED_AT_ <= PROMISED_AT_ then 1 end),
                 count(case when ENDED_AT_ > PROMISED_AT_ then 1 end), count(*), %1$s, max(%2$s)
-            from CH_CASE c where ENDED_AT_ >= ? and ENDED_AT_ < ? and %3$s
+            from CH_CASE c where ENDED_AT_ >= ? and ENDED_AT_ < ?%3$s
             group by SERVICE_, %1$s""";
 
     List<Open> open(Instant now) {
+        List<Object> values = new ArrayList<>(List.of(now, now));
+        String sql = OPEN.formatted(reach.andCases(values));
         return Sql.ask(
                 connection,
-                OPEN.formatted(reach.cases()),
+                sql,
                 row -> new Open(
                         row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6)),
-                andDepartments(now, now));
+                values.toArray());
     }
 
     List<Closed> closed(Period period) {
-        return Sums.closed(Sql.ask(
-                connection,
-                CLOSED.formatted(Bands.number(MILLIS), MILLIS, reach.cases()),
-                CaseCounts::band,
-                andDepartments(period.from(), period.until()))
-                .stream());
+        List<Object> values = new ArrayList<>(List.of(period.from(), period.until()));
+        String sql = CLOSED.formatted(Bands.number(MILLIS), MILLIS, reach.andCases(values));
+        return Sums.closed(Sql.ask(connection, sql, CaseCounts::band, values.toArray()).stream());
     }
 
     private static Closed band(ResultSet row) throws SQLException {
@@ -60,9 +59,5 @@ record CaseCounts(Connection connection, Reach reach) {
         long late = row.getLong(3);
         Band band = new Band((int) row.getDouble(5), row.getLong(4), row.getLong(6));
         return new Closed(row.getString(1), inTime, late, band.count() - inTime - late, new Durations(List.of(band)));
-    }
-
-    private Object[] andDepartments(Object... first) {
-        return Stream.concat(Stream.of(first), reach.departments().stream()).toArray();
     }
 }

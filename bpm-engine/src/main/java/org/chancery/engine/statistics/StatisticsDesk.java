@@ -29,7 +29,7 @@ public final class StatisticsDesk implements Statistics {
     /** Several definitions have one file where only a form or a text was changed. */
     @Override
     public List<Step> steps(Actor actor, String process, String sha256, Period ended) {
-        Reach reach = Reach.of(actor);
+        Reach reach = transactions.run(connection -> Reach.of(actor));
         List<String> definitions = transactions.run(connection -> Sql.ask(
                 connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), process));
         return Sums.steps(definitions.stream()
@@ -41,7 +41,7 @@ public final class StatisticsDesk implements Statistics {
     private Stream<Step> steps(Reach reach, String process, String definition, Period ended) {
         Instant now = clock.instant();
         Map<String, Set<String>> groups = models.files().process(definition).taskGroups();
-        StepCounts counts = transactions.run(connection -> new StepCounts(connection, definition));
+        StepCounts counts = transactions.run(connection -> new StepCounts(connection, definition, reach));
         return ModelStep.of(models.diagram(definition), process).stream()
                 .filter(step -> reach.hasStepOf(groups.getOrDefault(step.id(), Set.of())))
                 .map(step -> transactions.run(connection -> counts.count(connection, step, ended, now)));
@@ -49,13 +49,11 @@ public final class StatisticsDesk implements Statistics {
 
     @Override
     public List<Open> open(Actor actor) {
-        Reach reach = Reach.of(actor);
-        return transactions.run(connection -> new CaseCounts(connection, reach).open(clock.instant()));
+        return transactions.run(connection -> new CaseCounts(connection, Reach.of(actor)).open(clock.instant()));
     }
 
     @Override
     public List<Closed> closed(Actor actor, Period period) {
-        Reach reach = Reach.of(actor);
-        return transactions.run(connection -> new CaseCounts(connection, reach).closed(period));
+        return transactions.run(connection -> new CaseCounts(connection, Reach.of(actor)).closed(period));
     }
 }

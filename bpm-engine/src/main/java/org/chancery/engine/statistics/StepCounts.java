@@ -1,6 +1,8 @@
 package org.chancery.engine.statistics;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -26,29 +28,33 @@ final class StepCounts {
 
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
-    private static final String RUNS = " from ACT_HI_ACTINST where PROC_DEF_ID_ = ? and ACT_ID_ = ?";
+    private static final String RUNS = " from ACT_HI_ACTINST r where PROC_DEF_ID_ = ? and ACT_ID_ = ?";
+    private static final String ROOT = "r.ROOT_PROC_INST_ID_";
 
     private final String definition;
+    private final Reach reach;
     private final Map<String, Long> tokens;
     private final Map<String, Long> incidents;
 
     /** Notes what stands where at present. */
-    StepCounts(Connection connection, String definition) {
+    StepCounts(Connection connection, String definition, Reach reach) {
         this.definition = definition;
+        this.reach = reach;
         // Not from the history: it knows nothing of a token whose job waits, or fails, before the step.
         tokens = byElement(
-                connection,
-                "select ACT_ID_, count(*) from ACT_RU_EXECUTION where PROC_DEF_ID_ = ? and ACT_ID_ is not null"
-                        + " and IS_EVENT_SCOPE_ = false group by ACT_ID_");
+                connection, "r.ACT_ID_", "ACT_RU_EXECUTION r where r.PROC_DEF_ID_ = ? and r.IS_EVENT_SCOPE_ = false");
         incidents = byElement(
                 connection,
-                "select ACTIVITY_ID_, count(*) from ACT_RU_INCIDENT where PROC_DEF_ID_ = ?"
-                        + " and ACTIVITY_ID_ is not null group by ACTIVITY_ID_");
+                "i.ACTIVITY_ID_",
+                "ACT_RU_INCIDENT i join ACT_RU_EXECUTION r on r.ID_ = i.PROC_INST_ID_ where i.PROC_DEF_ID_ = ?");
     }
 
-    private Map<String, Long> byElement(Connection connection, String sql) {
+    private Map<String, Long> byElement(Connection connection, String element, String from) {
+        List<Object> values = new ArrayList<>(List.of(definition));
+        String sql = "select %1$s, count(*) from %2$s and %1$s is not null%3$s group by %1$s"
+                .formatted(element, from, reach.andRuns(ROOT, values));
         // what is run for each of several has a body around it, named after it
-        return Sql.ask(connection, sql, row -> Map.entry(row.getString(1), row.getLong(2)), definition).stream()
+        return Sql.ask(connection, sql, row -> Map.entry(row.getString(1), row.getLong(2)), values.toArray()).stream()
                 .collect(Collectors.toMap(
                         one -> one.getKey().replace("#multiInstanceBody", ""), Map.Entry::getValue, Long::sum));
     }
@@ -84,34 +90,29 @@ final class StepCounts {
                 present);
     }
 
-    /** The band in which the target lies is split there, so that no percentile is told on its wrong side. */
     private List<Runs> ended(Connection connection, ModelStep step, Period period) {
         String millis = Bands.millis("DURATION_");
         long target = step.target().map(Duration::toMillis).orElse(Long.MAX_VALUE);
         String groups = "ACT_INST_STATE_, DURATION_ > " + target + ", " + Bands.number(millis);
-        return Sql.ask(
-                connection,
-                "select " + groups + ", count(*), max(" + millis + ")" + RUNS
-                        + " and END_TIME_ >= cast(? as timestamp) and END_TIME_ < cast(? as timestamp)"
-                        + " group by " + groups,
-                row -> new Runs(
-                        row.getInt(1) == ActivityInstanceState.CANCELED.getStateCode(),
-                        row.getBoolean(2),
-                        new Band(2 * (int) row.getDouble(3) + (row.getBoolean(2) ? 1 : 0), row.getLong(4), row.getLong(5))),
-                definition,
-                step.id(),
-                TIMESTAMP.format(period.from()),
-                TIMESTAMP.format(period.until()));
+        List<Object> values = new ArrayList<>(
+                List.of(definition, step.id(), TIMESTAMP.format(period.from()), TIMESTAMP.format(period.until())));
+        String sql = "select " + groups + ", count(*), max(" + millis + ")" + RUNS
+                + " and END_TIME_ >= cast(? as timestamp) and END_TIME_ < cast(? as timestamp)"
+                + reach.andRuns(ROOT, values) + " group by " + groups;
+        return Sql.ask(connection, sql, StepCounts::runs, values.toArray());
+    }
+
+    /** The band in which the target lies is split there, so that no percentile is told on its wrong side. */
+    private static Runs runs(ResultSet row) throws SQLException {
+        boolean over = row.getBoolean(2);
+        Band band = new Band(2 * (int) row.getDouble(3) + (over ? 1 : 0), row.getLong(4), row.getLong(5));
+        return new Runs(row.getInt(1) == ActivityInstanceState.CANCELED.getStateCode(), over, band);
     }
 
     private long openSince(Connection connection, ModelStep step, Instant before) {
-        return Sql.ask(
-                        connection,
-                        "select count(*)" + RUNS + " and END_TIME_ is null and START_TIME_ < cast(? as timestamp)",
-                        row -> row.getLong(1),
-                        definition,
-                        step.id(),
-                        TIMESTAMP.format(before))
-                .getFirst();
+        List<Object> values = new ArrayList<>(List.of(definition, step.id(), TIMESTAMP.format(before)));
+        String sql = "select count(*)" + RUNS + " and END_TIME_ is null and START_TIME_ < cast(? as timestamp)"
+                + reach.andRuns(ROOT, values);
+        return Sql.ask(connection, sql, row -> row.getLong(1), values.toArray()).getFirst();
     }
 }

@@ -15,9 +15,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Screen;
+import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Statistics.Period;
 
 /** A screen of figures: rows of choices, all of which the address holds, above what is counted for them. */
@@ -41,7 +43,14 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         addClassNames("wide", "figures");
         choices.addClassName("figure-choices");
         choices.getElement().setAttribute("data-key", "filters");
-        add(new H1(t(titleKey)), above, choices, counting);
+        Paragraph own = hint(t("figures.own"));
+        own.setVisible(isConfined());
+        add(new H1(t(titleKey)), own, above, choices, counting);
+    }
+
+    /** Whether the engine tells this person of their departments alone. */
+    static boolean isConfined() {
+        return Stream.of(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR).noneMatch(SignedIn.actor()::is);
     }
 
     /** Offers the choices and has the figures counted. */
@@ -94,7 +103,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
     }
 
     /** The present address with one choice changed. */
-    QueryParameters with(String name, String value) {
+    private QueryParameters with(String name, String value) {
         Map<String, String> all = new HashMap<>();
         address.getParameters().keySet().forEach(other -> all.put(other, chosen(other)));
         all.put(name, value);

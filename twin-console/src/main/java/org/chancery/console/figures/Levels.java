@@ -1,7 +1,6 @@
 package org.chancery.console.figures;
 
 import java.util.List;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Durations;
@@ -28,12 +27,14 @@ record Levels(List<Open> open, List<Slot> slots) {
                         .toList());
     }
 
-    /** Those that have any case here. */
-    List<String> services() {
-        TreeSet<String> services = new TreeSet<>();
-        open.forEach(one -> services.add(one.service()));
-        slots.forEach(slot -> slot.byService().forEach(one -> services.add(one.service())));
-        return List.copyOf(services);
+    /** Those of which a case was closed, by their keys. */
+    List<String> closedServices() {
+        return slots.stream()
+                .flatMap(slot -> slot.byService().stream())
+                .map(Closed::service)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     Open open(String service) {

@@ -3,19 +3,20 @@ package org.chancery.console.figures;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
+import org.chancery.engine.Statistics.Closed;
 
 /** Closed cases over time as columns, the late ones hatched on top. A table beside it says the same in words. */
 class SlotChart extends Div {
 
     private static final long serialVersionUID = 1;
 
-    record Column(String name, long inTime, long late) {}
+    record Column(String name, Closed closed) {}
 
     SlotChart(List<Column> columns) {
         addClassName("slot-chart");
         getElement().setAttribute("role", "img").setAttribute("aria-label", getTranslation("figures.chart"));
         long most = columns.stream()
-                .mapToLong(column -> column.inTime() + column.late())
+                .mapToLong(column -> column.closed().inTime() + column.closed().late())
                 .max()
                 .orElse(0);
         long top = roundedUp(most);
@@ -45,9 +46,9 @@ class SlotChart extends Div {
 
     private Div column(Column column, long top) {
         Div stack = new Div();
-        stack.setTitle(getTranslation("figures.column", column.name(), column.inTime(), column.late()));
-        bar(stack, "late", column.late(), top);
-        bar(stack, "in-time", column.inTime(), top);
+        stack.setTitle(getTranslation("figures.column", column.name(), column.closed().inTime(), column.closed().late()));
+        bar(stack, "late", column.closed().late(), top);
+        bar(stack, "in-time", column.closed().inTime(), top);
         return stack;
     }
 

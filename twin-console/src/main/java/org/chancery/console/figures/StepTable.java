@@ -19,16 +19,9 @@ class StepTable extends Div {
     private final transient Amounts amounts = new Amounts(this);
 
     StepTable(List<Step> steps, Heat heat, Function<Step, String> names) {
-        getElement().setAttribute("data-key", "list");
-        Rows rows = new Rows(
+        Rows rows = new AmountRows(
                 getTranslation("figures.steps.table"),
                 columns(heat).map(column -> getTranslation("figures." + column)).toList());
-        rows.addClassNames("dense", "amounts");
-        // on a narrow desk it scrolls sideways, which the keyboard must be able to do too
-        rows.getElement()
-                .setAttribute("tabindex", "0")
-                .setAttribute("role", "region")
-                .setAttribute("aria-label", getTranslation("figures.steps.table"));
         steps.stream()
                 .sorted(order(heat).reversed())
                 .forEach(step -> rows.row(Stream.concat(Stream.of(new Span(names.apply(step))), cells(step, heat))

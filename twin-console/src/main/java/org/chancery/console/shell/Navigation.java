@@ -39,6 +39,8 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.cases", "cases", Group.WORK, "case", CLERK, SUPERVISOR, PROCESS_OPERATOR),
             item("nav.cases", "cases", Group.WORK, "case", AUDITOR, DATA_OFFICER, ADMINISTRATOR),
             item("nav.erasures", "erasures", Group.WORK, "erase", DATA_OFFICER),
+            item("nav.figures", "figures", Group.SUPERVISION, "chart", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
+            item("nav.heatmap", "heatmap", Group.SUPERVISION, "heat", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
             item("nav.models", "models", Group.PROCESSES, "diagram", ANALYST, ADMINISTRATOR),
             item("nav.ledger", "ledger", Group.TRUST, "ledger", Role.values()),
             item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),
@@ -50,7 +52,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
     static final List<Map.Entry<Role, String>> HOMES = List.of(
             Map.entry(APPLICANT, "apply"),
             Map.entry(CLERK, "inbox"),
-            Map.entry(SUPERVISOR, "cases"),
+            Map.entry(SUPERVISOR, "figures"),
             Map.entry(PROCESS_OPERATOR, "cases"),
             Map.entry(ANALYST, "models"),
             Map.entry(DATA_OFFICER, "erasures"),

@@ -1,0 +1,20 @@
+package org.chancery.console.figures;
+
+import java.util.List;
+import org.chancery.console.shell.Rows;
+
+/** A name and its figures in each row. On a narrow desk it scrolls sideways, by the keyboard too. */
+class AmountRows extends Rows {
+
+    private static final long serialVersionUID = 1;
+
+    AmountRows(String caption, List<String> columns) {
+        super(caption, columns);
+        addClassNames("dense", "amounts");
+        getElement()
+                .setAttribute("tabindex", "0")
+                .setAttribute("role", "region")
+                .setAttribute("aria-label", caption)
+                .setAttribute("data-key", "list");
+    }
+}

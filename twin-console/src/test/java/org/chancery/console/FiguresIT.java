@@ -1,0 +1,190 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.ServiceBundle;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The figures, and the frame that all screens hang in: its keys and its large type. */
+class FiguresIT {
+
+    @TempDir
+    static Path data;
+
+    private static Office office;
+    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+
+    /** The second version of P01 gives the registrar a millisecond, which nobody keeps. */
+    @BeforeAll
+    static void open() {
+        office = new Office(data);
+        Engine engine = office.part(Engine.class);
+        Office.awaitRecording(engine);
+        ServiceBundle est = office.part(EngineConfig.class).services().stream()
+                .filter(bundle -> bundle.resources().containsKey("est.bpmn"))
+                .findFirst()
+                .orElseThrow();
+        Map<String, byte[]> files = new HashMap<>(est.resources());
+        String hasty = new String(files.get("est.bpmn"), StandardCharsets.UTF_8).replace("\"PT8H\"", "\"PT0.001S\"");
+        files.put("est.bpmn", hasty.getBytes(StandardCharsets.UTF_8));
+        engine.models().deploy(FiledCase.actor(office, "analyst"), est.name(), files);
+        FiledCase.rejectedByTheBank(office);
+        FiledCase.refused(office);
+    }
+
+    @AfterAll
+    static void close() {
+        office.close();
+    }
+
+    @AfterEach
+    void nothingToMend() {
+        office.leave();
+        List<String> complaints = List.copyOf(office.complaints);
+        office.complaints.clear();
+        assertThat(gallery.findings()).isEmpty();
+        assertThat(complaints).isEmpty();
+    }
+
+    @Test
+    void anAnalystSeesWhichStepIsOverItsTarget() throws IOException {
+        Page page = office.person("analyst");
+        page.navigate("heatmap?service=est");
+        assertThat(shape(page, "register")).hasClass(Pattern.compile("tone-over"));
+        assertThat(shape(page, "bank")).hasClass(Pattern.compile("tone-within"));
+        assertThat(page.locator("tbody tr").first()).containsText(Pattern.compile("登记审核\\s*超出目标\\s*1 毫秒"));
+        gallery.look(page, "heatmap", "zh-CN");
+
+        Download file = page.waitForDownload(() -> page.locator("a[download]").click());
+        assertThat(Files.readString(file.path()))
+                .startsWith("\uFEFF\"service\",")
+                .contains(",\"register\",\"登记审核\",\"OVER\",0.001,2,2,0,0,0,0,");
+
+        page.locator("[data-choice=show] a").nth(1).press("Enter");
+        assertThat(notes(page, "register")).hasText("2");
+        assertThat(page.locator("[data-choice=show] a").nth(1)).isFocused();
+        page.locator("[data-choice=model] a").last().click();
+        assertThat(page.locator(".empty")).containsText("没有完成的环节");
+
+        page.navigate("figures?window=1h");
+        assertThat(page.locator("#closed .tile-amount").first()).hasText("1");
+        gallery.look(page, "figures", "zh-CN");
+    }
+
+    @Test
+    void anOperatorSeesWhereCasesWait() {
+        Page page = office.person("operator", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate("heatmap?service=est");
+        assertThat(notes(page, "bankRemedy")).hasText("1");
+        assertThat(page.locator("[data-step=bankRemedy] td").nth(1)).hasText("1");
+        assertThat(page.locator(".navigation [aria-current]")).hasText("Heatmap");
+        gallery.look(page, "heatmap-now", "en");
+    }
+
+    @Test
+    void aSupervisorHasTheirDepartmentsFiguresAndAClerkNone() {
+        Page page = office.person("supervisor", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate("heatmap?service=est");
+        assertThat(page.locator("[data-step]")).hasCount(2);
+        page.navigate("figures");
+        assertThat(page.locator("#open .tile-amount")).hasText(new String[] {"1", "0", "0", "0", "0"});
+        gallery.look(page, "figures", "en");
+        assertThat(page.request().get("exports/open.csv").text()).containsPattern("\"est\",\"[^\"]+\",1,0,0,0,0\r\n");
+        assertThat(page.request().get("exports/closed.csv").text()).containsPattern("\"est\",(\"[^\"]+\",){2}1,0,0,");
+
+        assertThat(office.person("tax").request().get("exports/open.csv").status())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void theKeysLeadAroundAndTheirHelpGivesTheFocusBack() {
+        Page page = office.person("auditor");
+        Locator help = page.locator("#key-help");
+        Locator button = page.locator(".keys-button");
+        button.press("Enter");
+        assertThat(help).isVisible();
+        gallery.look(page, "keys", "zh-CN");
+        page.keyboard().press("Escape");
+        assertThat(help).isHidden();
+
+        page.keyboard().press("Alt+k");
+        Locator search = page.locator("[data-key=search] input");
+        assertThat(search).isFocused();
+        page.keyboard().type("?");
+        assertThat(search).hasValue("?");
+        assertThat(help).isHidden();
+
+        Locator figures = page.locator(".navigation a[href=figures]");
+        page.keyboard().press(figures.getAttribute("aria-keyshortcuts").replaceAll("\\d", "Digit$0"));
+        page.locator("#closed").waitFor();
+        page.keyboard().press("Control+Alt+l");
+        assertThat(page.locator("[data-key=list]").first()).isFocused();
+        page.keyboard().press("Control+Shift+F");
+        Locator chosen = page.locator("[data-choice=service] [aria-current]");
+        assertThat(chosen).isFocused();
+        page.keyboard().press("?");
+        assertThat(help).isVisible();
+        page.locator("#key-help-single").press("Space");
+        page.keyboard().press("Escape");
+        assertThat(chosen).isFocused();
+
+        page.waitForFunction("document.cookie.includes('chancery-single-keys=false')");
+        page.reload();
+        button.press("?");
+        assertThat(help).isHidden();
+        button.press("Enter");
+        assertThat(help).isVisible();
+    }
+
+    @Test
+    void largeTypeHoldsFromTheLogInOnAndNoFocusHidesUnderTheMasthead() {
+        Page page = office.visitor("en", ColorScheme.LIGHT, 1280, 500);
+        page.navigate("login");
+        page.locator("[data-icon=type]").click();
+        assertThat(page.locator("body")).hasCSS("font-size", "20px");
+        page.locator("input[name=username]").fill("auditor");
+        page.locator("input[name=password]").fill(Office.PASSWORD);
+        page.locator("input[name=password]").press("Enter");
+        page.waitForURL(url -> !url.contains("login"));
+        page.navigate("figures");
+        assertThat(page.locator("[data-icon=type]")).hasAttribute("aria-pressed", "true");
+        assertThat(page.locator("body")).hasCSS("font-size", "20px");
+
+        page.locator("#closed a[download]").focus();
+        while (page.locator("[data-choice=service] :focus").count() == 0) {
+            page.keyboard().press("Shift+Tab");
+            assertThat(page.evaluate("""
+                    document.activeElement.getBoundingClientRect().bottom
+                        > document.querySelector('.masthead-right').getBoundingClientRect().bottom + 10
+                    """)).as("the focus is below the masthead").isEqualTo(true);
+        }
+        gallery.look(page, "figures-large", "en");
+    }
+
+    private static Locator shape(Page page, String element) {
+        return page.locator(".djs-shape[data-element-id=" + element + "]");
+    }
+
+    private static Locator notes(Page page, String element) {
+        return page.locator("[data-container-id=" + element + "] .heat-note");
+    }
+}
