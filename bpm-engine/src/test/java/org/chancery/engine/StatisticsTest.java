@@ -177,6 +177,26 @@ class StatisticsTest {
     }
 
     @Test
+    void aSupervisorOfOneDistrictHasNoFiguresOfAnother() {
+        Actor head = Workbench.person("p-district-head", "tax", Role.SUPERVISOR, "tax");
+        Duties duties = engine.workplace().duties();
+        duties.enrol(List.of(head));
+        duties.saveDepartment(ADMIN, new Duties.Department("tax-east", "tax", "East", Set.of(EAST)));
+        duties.savePosition(ADMIN, new Duties.Position("head", "tax-east", "Head", Set.of("tax"), Set.of()));
+        duties.place(ADMIN, head.personId(), "head", true);
+        permit(WEST, Duration.ZERO, ofHours(1));
+        permit("3102", Duration.ZERO, ofHours(2));
+        permit(EAST, Duration.ZERO, ofHours(3));
+
+        for (Durations durations : List.of(
+                figures.steps(head, "permit", model, period()).getFirst().completed(),
+                figures.closed(head, period()).getFirst().durations())) {
+            assertThat(durations.count()).isOne();
+            assertThat(durations.percentile(50)).contains(ofHours(3));
+        }
+    }
+
+    @Test
     void tokensAndIncidentsCountThoughTheirStepNeverBegan() {
         file("dispatch", WEST);
         file("dispatch", WEST);

@@ -1,22 +1,23 @@
 package org.chancery.console.figures;
 
-import com.vaadin.flow.component.Component;
+import com.vaadin.flow.i18n.I18NProvider;
 import java.text.NumberFormat;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 
-/** Counts, shares and durations in the language of a screen. */
-record Amounts(Component screen) {
+/** Counts, shares and durations in a language. */
+record Amounts(Locale locale) {
 
     static final String NONE = "–";
 
     String count(long count) {
-        return NumberFormat.getIntegerInstance(screen.getLocale()).format(count);
+        return NumberFormat.getIntegerInstance(locale).format(count);
     }
 
     /** Rounded down to a tenth: it is not 100% while one is missing. */
     String share(long part, long whole) {
-        return whole == 0 ? NONE : NumberFormat.getInstance(screen.getLocale()).format(part * 1000 / whole / 10.0) + "%";
+        return whole == 0 ? NONE : NumberFormat.getInstance(locale).format(part * 1000 / whole / 10.0) + "%";
     }
 
     String time(Optional<Duration> time) {
@@ -27,7 +28,7 @@ record Amounts(Component screen) {
     String time(Duration time) {
         long millis = time.toMillis();
         if (millis < 1000) {
-            return screen.getTranslation("figures.millis", millis);
+            return I18NProvider.translate(locale, "figures.millis", millis);
         }
         long seconds = Math.ceilDiv(millis, 1000);
         long minutes = Math.ceilDiv(seconds, 60);
@@ -41,8 +42,8 @@ record Amounts(Component screen) {
     }
 
     private String two(long large, String largeUnit, long small, String smallUnit) {
-        String first = large == 0 ? "" : screen.getTranslation(largeUnit, large);
-        String second = small == 0 ? "" : screen.getTranslation(smallUnit, small);
+        String first = large == 0 ? "" : I18NProvider.translate(locale, largeUnit, large);
+        String second = small == 0 ? "" : I18NProvider.translate(locale, smallUnit, small);
         return (first + " " + second).strip();
     }
 }

@@ -28,7 +28,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
     private static final long serialVersionUID = 1;
 
     final transient OfficeTime time;
-    final transient Amounts amounts = new Amounts(this);
+    final transient Amounts amounts = new Amounts(getLocale());
     final Counting counting;
 
     private final Div choices = new Div();

@@ -30,7 +30,7 @@ class HeatMap extends Div {
         diagram.getElement()
                 .executeJs(
                         "window.chanceryHeat(this, JSON.parse($0))",
-                        JSON.writeValueAsString(heat.marks(steps, new Amounts(this))));
+                        JSON.writeValueAsString(heat.marks(steps, new Amounts(getLocale()))));
     }
 
     @Override

@@ -20,7 +20,7 @@ class SlotChart extends Div {
                 .max()
                 .orElse(0);
         long top = roundedUp(most);
-        Amounts amounts = new Amounts(this);
+        Amounts amounts = new Amounts(getLocale());
         Div plot = part("slot-plot");
         columns.forEach(column -> plot.add(column(column, top)));
         Div scale = part("slot-scale");

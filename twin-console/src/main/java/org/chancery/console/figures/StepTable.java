@@ -16,7 +16,7 @@ class StepTable extends Div {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Amounts amounts = new Amounts(this);
+    private final transient Amounts amounts = new Amounts(getLocale());
 
     StepTable(List<Step> steps, Heat heat, Function<Step, String> names) {
         Rows rows = new AmountRows(
