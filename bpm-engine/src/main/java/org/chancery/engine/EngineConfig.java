@@ -20,6 +20,7 @@ import org.chancery.ledger.NodeKey;
  * @param recordKey with which the node signs its records; empty if it does not
  * @param keptIn folder for what belongs to the database and is no part of it; empty for that of an H2 database, or none
  * @param snapshotEach leaves from one snapshot of the state to the next; alike on all nodes of a cluster
+ * @param channels through which notices are sent while this node leads
  */
 public record EngineConfig(
         String nodeId,
@@ -30,13 +31,15 @@ public record EngineConfig(
         boolean runJobs,
         Optional<NodeKey> recordKey,
         Optional<Path> keptIn,
-        long snapshotEach) {
+        long snapshotEach,
+        List<NoticeChannel> channels) {
 
     private static final long SNAPSHOT_EACH = 10_000;
 
     public EngineConfig {
         services = List.copyOf(services);
         checks = Map.copyOf(checks);
+        channels = List.copyOf(channels);
     }
 
     /** Of a node that does not sign its records. */
@@ -47,29 +50,34 @@ public record EngineConfig(
             List<ServiceBundle> services,
             Map<String, FieldCheck> checks,
             boolean runJobs) {
-        this(nodeId, database, clock, services, checks, runJobs, Optional.empty(), Optional.empty(), SNAPSHOT_EACH);
+        this(nodeId, database, clock, services, checks, runJobs, Optional.empty(), Optional.empty(), SNAPSHOT_EACH, List.of());
     }
 
     /** The same node, that signs its records with this key. */
     public EngineConfig signingRecordsWith(NodeKey key) {
         return new EngineConfig(
-                nodeId, database, clock, services, checks, runJobs, Optional.of(key), keptIn, snapshotEach);
+                nodeId, database, clock, services, checks, runJobs, Optional.of(key), keptIn, snapshotEach, channels);
     }
 
     /** The same node under another name. */
     public EngineConfig named(String other) {
-        return new EngineConfig(other, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach);
+        return new EngineConfig(other, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, channels);
     }
 
     /** The same node, that keeps in this folder what belongs to its database. */
     public EngineConfig keepingIn(Path folder) {
         return new EngineConfig(
-                nodeId, database, clock, services, checks, runJobs, recordKey, Optional.of(folder), snapshotEach);
+                nodeId, database, clock, services, checks, runJobs, recordKey, Optional.of(folder), snapshotEach, channels);
     }
 
     /** The same node, that takes a snapshot each time the ledger has so many leaves more; for trials. */
     public EngineConfig snapshottingEach(long leaves) {
-        return new EngineConfig(nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, leaves);
+        return new EngineConfig(nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, leaves, channels);
+    }
+
+    /** The same node, that sends notices through these channels. */
+    public EngineConfig notifying(List<NoticeChannel> ways) {
+        return new EngineConfig(nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, ways);
     }
 
     /** The same node, for the engine of one shard: a further one has a folder, or a schema, of its own. */
@@ -84,7 +92,7 @@ public record EngineConfig(
         Database own = database instanceof Database.Postgres server
                 ? server.in("shard_" + name)
                 : new Database.H2(folder.orElseThrow().resolve("h2"));
-        return new EngineConfig(nodeId, own, clock, services, checks, runJobs, recordKey, folder, snapshotEach);
+        return new EngineConfig(nodeId, own, clock, services, checks, runJobs, recordKey, folder, snapshotEach, channels);
     }
 
     /** Where it keeps what belongs to its database; empty if that stays in memory. */

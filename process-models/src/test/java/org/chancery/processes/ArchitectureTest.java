@@ -26,7 +26,9 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheServiceAndItsChecksArePublic = classes()
             .that()
-            .resideInAPackage("org.chancery.processes.est")
+            .resideInAnyPackage("org.chancery.processes.est", "org.chancery.processes.evl")
+            .and()
+            .doNotHaveSimpleName("EvlService")
             .and()
             .doNotHaveSimpleName("EstService")
             .and()

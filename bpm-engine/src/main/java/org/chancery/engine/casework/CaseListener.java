@@ -10,6 +10,8 @@ import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.CaseTransitions;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.identity.Acting;
+import org.chancery.engine.notice.Herald;
+import org.chancery.engine.rating.FollowUps;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.delegate.ExecutionListener;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -43,10 +45,11 @@ final class CaseListener implements ExecutionListener {
         }
     }
 
-    private static void started(CaseTable cases, Optional<CaseFile> file, ExecutionEntity instance) {
+    private void started(CaseTable cases, Optional<CaseFile> file, ExecutionEntity instance) {
         Optional<CaseFile> fresh = file.filter(found -> found.rootId().isEmpty());
         if (fresh.isPresent()) {
             cases.root(fresh.get().number(), instance.getProcessInstanceId());
+            Herald.ofFiling(fresh.get().number(), clock);
         } else if (file.isPresent() || Acting.current().isPresent()) {
             throw new EngineException.NotPermitted("case.start-by-application", Map.of());
         }
@@ -55,6 +58,8 @@ final class CaseListener implements ExecutionListener {
     private void ended(CaseTable cases, CaseFile file, ExecutionEntity instance) {
         Status status = endStatus(file, instance);
         cases.ended(file.number(), status, clock.instant());
+        Herald.ofChange(file.number(), clock);
+        FollowUps.ended(Transactions.connection(Context.getCommandContext()), file, instance);
         if (status != file.status()) {
             new CaseTransitions(Transactions.connection(Context.getCommandContext()), file.rootId()).status(status);
         }

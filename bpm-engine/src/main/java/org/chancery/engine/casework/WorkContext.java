@@ -17,6 +17,7 @@ import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.form.FormInput;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.notice.Herald;
 import org.chancery.engine.shard.OwnShard;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
@@ -95,12 +96,14 @@ final class WorkContext implements Work.Context {
     public void status(Cases.Status status) {
         new CaseTable(connection).status(caseNumber(), status);
         transitions().status(status);
+        Herald.ofChange(caseNumber(), clock);
     }
 
     @Override
     public void deadlines(Instant promised, Instant statutory) {
         new CaseTable(connection).deadlines(caseNumber(), promised, statutory);
         transitions().deadlines(promised, statutory);
+        Herald.ofChange(caseNumber(), clock);
     }
 
     private CaseTransitions transitions() {

@@ -17,9 +17,12 @@ import org.chancery.engine.deadline.DeadlineDesk;
 import org.chancery.engine.duty.DutyDesk;
 import org.chancery.engine.inbox.InboxDesk;
 import org.chancery.engine.model.DeployedModels;
+import org.chancery.engine.notice.Courier;
+import org.chancery.engine.notice.MissedDates;
 import org.chancery.engine.notice.NoticeDesk;
 import org.chancery.engine.operation.OperationDesk;
 import org.chancery.engine.papers.PaperDesk;
+import org.chancery.engine.rating.FollowUps;
 import org.chancery.engine.rating.RatingDesk;
 import org.chancery.engine.rights.CaseRights;
 import org.chancery.engine.shard.OwnShard;
@@ -78,10 +81,13 @@ record WorkplaceDesks(
     }
 
     private Notices notices() {
-        return new NoticeDesk();
+        rounds.add(new MissedDates(transactions, config.clock()));
+        config.channels().forEach(way -> rounds.add(new Courier(way, transactions, models, keys, config.clock())));
+        return new NoticeDesk(transactions, keys, config.channels(), config.clock());
     }
 
     private Ratings ratings() {
-        return new RatingDesk();
+        FollowUps followUps = new FollowUps(engine.getRuntimeService(), models, keys, shard, config.clock());
+        return new RatingDesk(transactions, followUps, keys, shard, config.clock());
     }
 }

@@ -15,6 +15,8 @@ final class CaseReplay {
             "delegated",
             "defects-notice",
             "status",
+            "rated",
+            "rating-settled",
             "incident",
             "incident-resolved",
             "job-failed",

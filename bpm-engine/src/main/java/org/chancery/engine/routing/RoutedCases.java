@@ -33,7 +33,8 @@ public record RoutedCases(RunningShards shards, Applicants applicants) implement
             if (before.isEmpty()) {
                 applicants.requireNotErased(actor.personId());
             }
-            return before.orElse(owner).cases().start(actor, service, form, idempotencyKey);
+            String number = before.orElse(owner).cases().start(actor, service, form, idempotencyKey);
+            return new RoutedNotices(shards).filed(actor, number);
         };
         try {
             return filing.apply(owner(service, form));

@@ -1,6 +1,99 @@
 package org.chancery.engine.routing;
 
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.Notices;
+import org.chancery.engine.Shards;
+import org.chancery.engine.casefile.CaseTable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The notices of all shards. */
-public record RoutedNotices(RunningShards shards) implements Notices {}
+/**
+ * The notices of all shards. An address is kept in each shard that has a case of its applicant, under their key there: so
+ * whatever erases them erases it.
+ */
+public record RoutedNotices(RunningShards shards) implements Notices {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RoutedNotices.class);
+
+    @Override
+    public List<Notice> list(Actor actor, int limit) {
+        return running()
+                .flatMap(shard -> shard.list(actor, limit).stream())
+                .sorted(NEWEST_FIRST)
+                .limit(Math.clamp(limit, 1, MOST))
+                .toList();
+    }
+
+    @Override
+    public int unread(Actor actor) {
+        return running().mapToInt(shard -> shard.unread(actor)).sum();
+    }
+
+    @Override
+    public void markRead(Actor actor, Set<String> ids) {
+        running().filter(shard -> shard.unread(actor) > 0).forEach(shard -> shard.markRead(actor, ids));
+    }
+
+    @Override
+    public List<String> channels() {
+        return of(shards.main()).channels();
+    }
+
+    @Override
+    public List<Contact> contacts(Actor actor) {
+        return running()
+                .flatMap(shard -> shard.contacts(actor).stream())
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public void sendTo(Actor actor, Contact contact) {
+        List<Notices> theirs = knowing(actor);
+        (theirs.isEmpty() ? List.of(of(shards.main())) : theirs).forEach(shard -> shard.sendTo(actor, contact));
+    }
+
+    @Override
+    public void stopSending(Actor actor, String channel) {
+        knowing(actor).forEach(shard -> shard.stopSending(actor, channel));
+    }
+
+    /** @throws EngineException.NotCurrent if a shard does not run here: it would go on sending to the old address */
+    private List<Notices> knowing(Actor actor) {
+        return shards.all().stream()
+                .map(Shards.Shard::name)
+                .filter(name -> shards.copies().of(name).read(rows -> !new CaseTable(rows)
+                        .ofApplicant(actor.personId())
+                        .isEmpty()))
+                .map(name -> of(shards.engine(name)))
+                .toList();
+    }
+
+    /** The applicant has filed this case, which may be their first in its shard. The filing stands whatever happens. */
+    String filed(Actor actor, String caseNumber) {
+        if (!shards.isOne()) {
+            try {
+                Notices there = of(shards.ofCase(caseNumber));
+                if (there.contacts(actor).isEmpty()) {
+                    contacts(actor).forEach(contact -> there.sendTo(actor, contact));
+                }
+            } catch (EngineException e) {
+                LOG.warn("Notices of {} are shown, and not sent until an address is given: {}", caseNumber, e.code());
+            }
+        }
+        return caseNumber;
+    }
+
+    private Stream<Notices> running() {
+        return shards.engines().stream().map(RoutedNotices::of);
+    }
+
+    private static Notices of(Engine shard) {
+        return shard.workplace().notices();
+    }
+}

@@ -20,9 +20,12 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Cases.Step;
+import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.FieldCheck;
+import org.chancery.engine.Notices;
+import org.chancery.engine.Ratings;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Tasks.Task;
 import org.chancery.engine.conformance.Conformance;
@@ -43,7 +46,7 @@ import org.operaton.bpm.engine.runtime.Job;
  */
 public final class EngineOffice implements Office {
 
-    private static final Actor APPLICANT = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
+    public static final Actor APPLICANT = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
     private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
 
     private final Insistence patient = new Insistence(Duration.ofSeconds(60));
@@ -61,7 +64,12 @@ public final class EngineOffice implements Office {
     public record Moment(String number, long leaf, Cases.View view) {}
 
     public EngineOffice(Path data, MovableClock clock, ServiceBundle bundle, Map<String, FieldCheck> checks) {
-        this.bundle = bundle;
+        this(data, clock, List.of(bundle), checks);
+    }
+
+    /** @param services applications are filed for the first of them */
+    public EngineOffice(Path data, MovableClock clock, List<ServiceBundle> services, Map<String, FieldCheck> checks) {
+        this.bundle = services.getFirst();
         this.clock = clock;
         quorum = Quorum.start(QuorumConfig.singleMachine("scenarios.example/main", data));
         try {
@@ -70,7 +78,7 @@ public final class EngineOffice implements Office {
                                     "engine-1",
                                     new EngineConfig.Database.H2(data.resolve("engine")),
                                     clock,
-                                    List.of(bundle),
+                                    services,
                                     checks,
                                     false)
                             // witnesses judge signed records as they do others
@@ -122,6 +130,35 @@ public final class EngineOffice implements Office {
         remember();
     }
 
+    @Override
+    public void rate(Ratings.Grade grade, String comment, String phone) {
+        Ratings ratings = engine.workplace().ratings();
+        patient.act(() -> ratings.rate(APPLICANT, current, grade, comment, phone));
+        ratings.of(APPLICANT, current).orElseThrow().followUp().ifPresent(followUp -> {
+            current = followUp;
+            numbers.add(followUp);
+            remember();
+        });
+    }
+
+    @Override
+    public Optional<Ratings.Exclusion> excluded() {
+        return engine.workplace().ratings().of(APPLICANT, current).orElseThrow().excluded();
+    }
+
+    @Override
+    public Notices.Notice told() {
+        return engine.workplace().notices().list(APPLICANT, Notices.MOST).stream()
+                .filter(notice -> notice.caseNumber().equals(current))
+                .max(Comparator.comparing(Notices.Notice::number))
+                .orElseThrow();
+    }
+
+    /** For what no sentence of a scenario asks. */
+    public Engine engine() {
+        return engine;
+    }
+
     private void remember() {
         long leaf = engine.cases().trail(APPLICANT, current).getLast().leaf();
         moments.add(new Moment(current, leaf, engine.cases().view(APPLICANT, current)));
@@ -164,8 +201,9 @@ public final class EngineOffice implements Office {
         remember();
     }
 
-    private static Actor clerk(String organisation) {
-        return new Actor("p-" + organisation, organisation, Set.of(Role.CLERK), Set.of(organisation));
+    /** @param group an organisation's code, or one that begins with it */
+    public static Actor clerk(String group) {
+        return new Actor("p-" + group, group.split("-")[0], Set.of(Role.CLERK), Set.of(group));
     }
 
     @Override

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.chancery.engine.Cases;
+import org.chancery.engine.Notices;
+import org.chancery.engine.Ratings;
 
 /** The office a scenario plays in: one service, one case, every kind of clerk, a clock that is moved by hand. */
 public interface Office extends AutoCloseable {
@@ -15,6 +17,15 @@ public interface Office extends AutoCloseable {
 
     /** Files an application as the citizen. */
     void file(Map<String, Object> form);
+
+    /** Rates the case as its applicant, and turns to the follow-up if that opens one. */
+    void rate(Ratings.Grade grade, String comment, String phone);
+
+    /** Why the case's rating is excluded, if it is. */
+    Optional<Ratings.Exclusion> excluded();
+
+    /** The case's newest notice. */
+    Notices.Notice told();
 
     /** Turns to a case filed before, counted from 1; a filing turns to the new one. */
     void select(int number);

@@ -11,12 +11,15 @@ import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.engine.Cases;
 import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.Notices;
+import org.chancery.engine.Ratings;
 import org.chancery.processes.scenario.Scenario.Step;
 
 /** Plays a scenario in an office. The sentences it knows are listed in {@link #sentences}. */
@@ -66,6 +69,21 @@ public final class Play {
                 "(\\S+)'s (\\S+) is refused at (\\S+) with (\\S+) if",
                 (m, step) ->
                         refused(m.group(3), m.group(4), () -> office.complete(m.group(1), m.group(2), step.values())));
+        on(
+                "the applicant rates it (\\S+)",
+                (m, step) -> office.rate(
+                        Ratings.Grade.valueOf(m.group(1)),
+                        step.values().getOrDefault("comment", "").toString(),
+                        step.values().getOrDefault("phone", "").toString()));
+        on("the rating stands", (m, step) -> assertThat(office.excluded()).isEmpty());
+        on(
+                "the rating is excluded as (\\S+)",
+                (m, step) -> assertThat(office.excluded()).contains(Ratings.Exclusion.valueOf(m.group(1))));
+        on("the applicant is told (\\S+)(?:, by (\\S+ \\S+))?", (m, step) -> {
+            assertThat(office.told().kind()).isEqualTo(Notices.Kind.valueOf(m.group(1)));
+            assertThat(office.told().due())
+                    .isEqualTo(Optional.ofNullable(m.group(2)).map(Play::moment));
+        });
         on("titled (.+)", (m, step) -> assertThat(office.title()).isEqualTo(m.group(1)));
         on("back to case (\\d+)", (m, step) -> office.select(Integer.parseInt(m.group(1))));
         on(

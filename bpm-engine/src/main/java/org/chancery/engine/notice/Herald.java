@@ -1,0 +1,104 @@
+package org.chancery.engine.notice;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.chancery.engine.Cases.Status;
+import org.chancery.engine.Notices.Kind;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.notice.NoticeTable.Told;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+import org.operaton.bpm.engine.impl.interceptor.CommandContextListener;
+import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
+
+/**
+ * Makes the notice of a transaction, at its end: however often a case's status and dates were set on the way, its applicant
+ * is told once how it stands, and only if that is not what they were told last.
+ */
+public record Herald(String caseNumber, boolean filed, InstantSource clock) implements CommandContextListener {
+
+    /** The running transaction opens this case. */
+    public static void ofFiling(String caseNumber, InstantSource clock) {
+        Context.getCommandContext().registerCommandContextListener(new Herald(caseNumber, true, clock));
+    }
+
+    /** The running transaction may change what the public sees of this case. */
+    public static void ofChange(String caseNumber, InstantSource clock) {
+        Context.getCommandContext().registerCommandContextListener(new Herald(caseNumber, false, clock));
+    }
+
+    @Override
+    public void onCommandContextClose(CommandContext context) {
+        Connection connection = Transactions.connection(context);
+        NoticeTable notices = new NoticeTable(connection);
+        if (!notices.isInForce()) {
+            return;
+        }
+        Optional<Instant> paused = notices.hold(caseNumber);
+        CaseFile file = new CaseTable(connection).byNumber(caseNumber).orElseThrow();
+        Told last = notices.last(caseNumber);
+        Instant now = clock.instant();
+        news(file, paused.isPresent(), last).ifPresent(kind -> {
+            Optional<Instant> due = switch (kind) {
+                case ASKED -> applicantsDate(context, file);
+                case CLOSED -> Optional.empty();
+                default -> paused.isPresent() ? Optional.empty() : officesDate(file, now);
+            };
+            notices.add(file, new Told(last.number() + 1, kind, file.status(), file.promisedAt(), paused), now, due);
+        });
+    }
+
+    private Optional<Kind> news(CaseFile file, boolean paused, Told last) {
+        if (file.endedAt().isPresent()) {
+            return Optional.of(Kind.CLOSED).filter(kind -> kind != last.kind());
+        }
+        if (file.status() != last.status()) {
+            return Optional.of(
+                    switch (file.status()) {
+                        case OPEN -> Kind.CONTINUED;
+                        case SUPPLEMENT_ASKED -> Kind.ASKED;
+                        default -> Kind.DECIDED;
+                    });
+        }
+        if (filed && last.number() == 0) {
+            return Optional.of(Kind.RECEIVED);
+        }
+        if (file.status() == Status.SUPPLEMENT_ASKED) {
+            return Optional.empty(); // what the office's clock does meanwhile is told when it is the office's turn
+        }
+        if (paused != last.paused().isPresent()) {
+            return Optional.of(paused ? Kind.PAUSED : Kind.RESUMED);
+        }
+        return Optional.of(Kind.RESCHEDULED)
+                .filter(kind -> !paused && !file.promisedAt().equals(last.promised()));
+    }
+
+    /** The next date that the office is held to. */
+    static Optional<Instant> officesDate(CaseFile file, Instant now) {
+        return Stream.concat(file.promisedAt().stream(), file.statutoryAt().stream())
+                .filter(date -> !date.isBefore(now))
+                .findFirst();
+    }
+
+    /** Of the task that this transaction gives them, which is in no table yet. */
+    private static Optional<Instant> applicantsDate(CommandContext context, CaseFile file) {
+        return context.getDbEntityManager().getCachedEntitiesByType(TaskEntity.class).stream()
+                .filter(task -> !task.isDeleted() && file.applicant().equals(task.getAssignee()))
+                .filter(task -> file.rootId().equals(task.getExecution().getRootProcessInstanceId()))
+                .flatMap(task -> Stream.ofNullable(task.getDueDate()))
+                .map(Date::toInstant)
+                .min(Comparator.naturalOrder());
+    }
+
+    @Override
+    public void onCommandFailed(CommandContext context, Throwable failure) {
+        // nothing has changed, so there is nothing to tell
+    }
+}

@@ -1,0 +1,72 @@
+package org.chancery.engine.rating;
+
+import java.sql.Connection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.Ratings.Count;
+import org.chancery.engine.Ratings.Exclusion;
+import org.chancery.engine.Ratings.Grade;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.gate.Transition;
+import org.chancery.engine.register.RegisterTables;
+
+/**
+ * The public count, as counters that only go up. Each moves in the transaction whose record tells of it, so that they
+ * equal what a stranger counts; and whoever asks, without signing in, makes nobody read a million ratings.
+ */
+record Tally(Connection connection) {
+
+    private static final String PREFIX = "chancery.ratings ";
+    private static final String IN_TIME = "IN_TIME";
+    private static final String LATE = "LATE";
+
+    /** @return what the record has to tell */
+    Transition rated(Transition told, String service, Grade grade) {
+        count(grade.name(), service);
+        return told.with("service", service).with("grade", grade.name());
+    }
+
+    /** @return what the record has to tell */
+    Transition settled(Transition told, String service, boolean inTime, Optional<Exclusion> excluded) {
+        count(inTime ? IN_TIME : LATE, service);
+        excluded.ifPresent(reason -> count(reason.name(), service));
+        return told.with("service", service)
+                .with("inTime", inTime)
+                .with("excluded", excluded.map(Exclusion::name).orElse(null));
+    }
+
+    private void count(String what, String service) {
+        new RegisterTables(connection).next(PREFIX + what + " " + service);
+    }
+
+    List<Count> counts() {
+        Map<String, Map<String, Long>> byService = new TreeMap<>();
+        Sql.ask(
+                        connection,
+                        "select NAME_, VALUE_ from CH_COUNTER where NAME_ like ?",
+                        row -> Map.entry(row.getString(1).split(" ", 3), row.getLong(2)),
+                        PREFIX + "%")
+                .forEach(counter -> byService
+                        .computeIfAbsent(counter.getKey()[2], service -> new HashMap<>())
+                        .put(counter.getKey()[1], counter.getValue()));
+        return byService.entrySet().stream()
+                .map(service -> new Count(
+                        service.getKey(),
+                        named(Grade.values(), service.getValue()),
+                        named(Exclusion.values(), service.getValue()),
+                        service.getValue().getOrDefault(IN_TIME, 0L),
+                        service.getValue().getOrDefault(LATE, 0L)))
+                .toList();
+    }
+
+    private static <K extends Enum<K>> Map<K, Long> named(K[] keys, Map<String, Long> counters) {
+        return Stream.of(keys)
+                .filter(key -> counters.containsKey(key.name()))
+                .collect(Collectors.toUnmodifiableMap(key -> key, key -> counters.get(key.name())));
+    }
+}

@@ -1,0 +1,244 @@
+package org.chancery.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.chancery.engine.LicenceNode.until;
+import static org.chancery.engine.Permit.DAY;
+import static org.chancery.engine.casework.Workbench.AMR_LI;
+import static org.chancery.engine.casework.Workbench.OFFICER;
+import static org.chancery.engine.casework.Workbench.SECOND_OFFICER;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.chancery.engine.NoticeChannel.Letter;
+import org.chancery.engine.NoticeChannel.Outcome;
+import org.chancery.engine.Notices.Contact;
+import org.chancery.engine.Notices.Delivery;
+import org.chancery.engine.Notices.Kind;
+import org.chancery.engine.Notices.Notice;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What applicants are told, and how it leaves the house. */
+@EachDatabase
+class NoticesTest {
+
+    private static final List<Letter> HANDED = new CopyOnWriteArrayList<>();
+    private static final CountDownLatch STUCK = new CountDownLatch(1);
+
+    private static Permit office;
+    private static Notices notices;
+
+    private final Actor applicant = Permit.newcomer();
+
+    /** Answers as the address says. */
+    private record Trial(String name) implements NoticeChannel {
+
+        @Override
+        public boolean accepts(String address) {
+            return address.contains("@");
+        }
+
+        @Override
+        public Outcome send(Letter letter) {
+            HANDED.add(letter);
+            return switch (letter.to().address().split("@")[0]) {
+                case "busy" -> handed(letter.notice().caseNumber()).size() < 2 ? Outcome.NOT_NOW : Outcome.SENT;
+                case "nobody" -> Outcome.REFUSED;
+                case "broken" -> throw new IllegalStateException(letter.to().address());
+                case "stuck" -> stuck();
+                default -> Outcome.SENT;
+            };
+        }
+
+        private static Outcome stuck() {
+            try {
+                STUCK.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            return Outcome.NOT_NOW;
+        }
+    }
+
+    @BeforeAll
+    static void open(@TempDir Path folder) {
+        office = new Permit(folder, new Trial("mail"), new Trial("slow"));
+        notices = office.engine.workplace().notices();
+    }
+
+    @AfterAll
+    static void close() {
+        try (Permit closing = office) {
+            closing.isInOrder();
+            assertThat(closing.publicRecords()).contains("notices-settled").doesNotContain("example.org");
+        } finally {
+            STUCK.countDown();
+        }
+    }
+
+    private static List<Letter> handed(String number) {
+        return HANDED.stream()
+                .filter(letter -> letter.notice().caseNumber().equals(number))
+                .toList();
+    }
+
+    private static Notice newest(Actor actor) {
+        return notices.list(actor, 1).getFirst();
+    }
+
+    private static String fileAndSendTo(Actor actor, String channel, String name) {
+        String number = office.file(actor);
+        notices.sendTo(actor, new Contact(channel, name + "@example.org", "en"));
+        return number;
+    }
+
+    private static void delivered(Actor actor, Delivery wanted) throws InterruptedException {
+        until(wanted.name(), () -> newest(actor).deliveries().containsValue(wanted));
+    }
+
+    @Test
+    void eachChangeMakesOneNoticeThatSaysByWhen() {
+        String number = office.file(applicant);
+        Cases.Summary filed = office.engine.cases().view(applicant, number).summary();
+        assertThat(newest(applicant).due()).isPresent().isEqualTo(filed.promised());
+
+        office.complete(AMR_LI, number, Map.of("verdict", "more"));
+        assertThat(newest(applicant).due())
+                .isPresent()
+                .isEqualTo(office.engine.tasks().inbox(applicant).getFirst().due());
+
+        office.complete(applicant, number, Map.of("company", "天山乳业"));
+        office.complete(AMR_LI, number, Map.of("verdict", "grant"));
+        assertThat(notices.list(applicant, 10))
+                .extracting(Notice::kind, Notice::status)
+                .containsExactly(
+                        tuple(Kind.CLOSED, Cases.Status.GRANTED),
+                        tuple(Kind.CONTINUED, Cases.Status.OPEN),
+                        tuple(Kind.ASKED, Cases.Status.SUPPLEMENT_ASKED),
+                        tuple(Kind.RECEIVED, Cases.Status.OPEN));
+        assertThat(notices.list(AMR_LI, 10)).isEmpty();
+    }
+
+    @Test
+    void whatIsNotRecordedIsNotTold() {
+        String number = office.file(applicant);
+        String task = office.engine.tasks().inbox(AMR_LI, number).getFirst().id();
+        office.ledger.quorum(false);
+        try {
+            assertThatThrownBy(() -> office.engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant")))
+                    .isInstanceOf(EngineException.class);
+        } finally {
+            office.ledger.quorum(true);
+        }
+        office.granted(Permit.newcomer()); // the gate is open again
+        assertThat(notices.list(applicant, 10)).map(Notice::kind).containsExactly(Kind.RECEIVED);
+    }
+
+    @Test
+    void onlyTheirApplicantMarksThemRead() {
+        office.granted(applicant);
+        Set<String> newest = Set.of(newest(applicant).id());
+        notices.markRead(AMR_LI, newest);
+        assertThat(notices.unread(applicant)).isEqualTo(2);
+        notices.markRead(applicant, newest);
+        assertThat(notices.unread(applicant)).isOne();
+        assertThat(notices.list(applicant, 10)).map(Notice::read).containsExactly(true, false);
+    }
+
+    @Test
+    void eachDateThatPassesIsToldOnceWhileAChannelHangs() throws InterruptedException {
+        String hanging = fileAndSendTo(Permit.newcomer(), "slow", "stuck");
+        Actor finished = Permit.newcomer();
+        office.granted(finished);
+        String number = fileAndSendTo(applicant, "mail", "founder");
+        until("the channel to hang", () -> !handed(hanging).isEmpty());
+
+        office.pass(DAY.plusMinutes(1));
+        until("the first delay", () -> handed(number).size() == 2);
+        assertThat(newest(applicant).due())
+                .isEqualTo(office.engine.cases().view(applicant, number).summary().statutory());
+        office.pass(DAY.multipliedBy(2));
+        until("the second delay", () -> newest(applicant).due().isEmpty());
+
+        assertThat(notices.list(applicant, 10)).map(Notice::kind).containsExactly(Kind.LATE, Kind.LATE, Kind.RECEIVED);
+        assertThat(newest(finished).kind()).isEqualTo(Kind.CLOSED);
+    }
+
+    @Test
+    void onlyWhatCertainlyDidNotLeaveIsSentAgain() throws InterruptedException {
+        Actor refused = Permit.newcomer();
+        Actor doubted = Permit.newcomer();
+        String again = fileAndSendTo(applicant, "mail", "busy");
+        String never = fileAndSendTo(refused, "mail", "nobody");
+        String perhaps = fileAndSendTo(doubted, "mail", "broken");
+        until("first attempts", () -> Stream.of(again, never, perhaps)
+                .noneMatch(number -> handed(number).isEmpty()));
+        delivered(refused, Delivery.NOT_SENT);
+        delivered(applicant, Delivery.WAITING);
+
+        office.pass(Duration.ofHours(2));
+        delivered(applicant, Delivery.SENT);
+
+        assertThat(handed(again)).map(letter -> letter.notice().id()).containsExactly(again + ".1", again + ".1");
+        assertThat(handed(never)).hasSize(1);
+        assertThat(handed(perhaps)).hasSize(1);
+        assertThat(newest(doubted).deliveries()).containsEntry("mail", Delivery.UNCONFIRMED);
+    }
+
+    @Test
+    void theNextLeaderSendsWhatWaitsAndNotWhatMayHaveLeft(@TempDir Path folder) throws InterruptedException {
+        Permit nodes = new Permit(folder, new Trial("mail"));
+        String underWay;
+        String waiting;
+        try (Engine first = nodes.engine) {
+            Notices own = first.workplace().notices();
+            Actor other = Permit.newcomer();
+            underWay = nodes.file(applicant);
+            waiting = nodes.file(other);
+            own.sendTo(applicant, new Contact("mail", "stuck@example.org", "en"));
+            until("the hand-over", () -> !handed(underWay).isEmpty());
+            own.sendTo(other, new Contact("mail", "other@example.org", "zh-CN"));
+        }
+        try (Engine next = nodes.start()) {
+            until("what waited", () -> !handed(waiting).isEmpty());
+            assertThat(handed(underWay)).hasSize(1);
+            assertThat(next.workplace().notices().list(applicant, 1).getFirst().deliveries())
+                    .containsEntry("mail", Delivery.UNCONFIRMED);
+        }
+    }
+
+    @Test
+    void anAddressIsCheckedTakenBackAndErased() {
+        Contact contact = new Contact("mail", "founder@example.org", "zh-CN");
+        assertThatThrownBy(() -> notices.sendTo(applicant, contact)).hasMessageContaining("notice.no-case");
+        String number = office.granted(applicant);
+        assertThatThrownBy(() -> notices.sendTo(applicant, new Contact("mail", "founder", "en")))
+                .hasMessageContaining("notice.address");
+        assertThatThrownBy(() -> notices.sendTo(applicant, new Contact("dove", "a@b", "en")))
+                .hasMessageContaining("notice.channel");
+
+        notices.sendTo(applicant, contact);
+        notices.stopSending(applicant, "mail");
+        office.granted(applicant);
+        assertThat(newest(applicant).deliveries()).isEmpty();
+
+        notices.sendTo(applicant, contact);
+        assertThat(notices.contacts(applicant)).containsExactly(contact);
+        assertThat(office.engine.cases().view(applicant, number).toString()).doesNotContain("example.org");
+        Erasures erasures = office.engine.erasures();
+        String erasure = erasures.request(OFFICER, number, applicant.personId(), Erasures.Ground.COURT_ORDER, false);
+        erasures.confirm(SECOND_OFFICER, erasure);
+        assertThat(notices.contacts(applicant)).isEmpty();
+        assertThatThrownBy(() -> notices.sendTo(applicant, contact)).hasMessageContaining("person.erased");
+    }
+}

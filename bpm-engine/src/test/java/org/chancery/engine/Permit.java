@@ -1,0 +1,171 @@
+package org.chancery.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.chancery.engine.Cases.Status;
+import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.trial.KeysInMemory;
+import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.ledger.Judge;
+
+/**
+ * Two services for tests of notices and ratings, on a node whose clock is put forward by hand. A permit is promised within
+ * a day and due within three; the registrar grants it or asks for more. A bad rating is looked at by the hotline.
+ */
+final class Permit implements AutoCloseable {
+
+    static final Duration DAY = Duration.ofDays(1);
+
+    private static final String BPMN = """
+            <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:camunda="http://camunda.org/schema/1.0/bpmn"
+              xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" targetNamespace="t" id="d">
+             <process id="permit" name="Permit" isExecutable="true">
+              <extensionElements><camunda:properties>
+               <camunda:property name="publicFacts" value="verdict"/></camunda:properties></extensionElements>
+              <startEvent id="applied" camunda:formRef="apply" camunda:formRefBinding="deployment"/>
+              <sequenceFlow id="f1" sourceRef="applied" targetRef="promise"/>
+              <serviceTask id="promise" camunda:delegateExpression="${promise}"/>
+              <sequenceFlow id="f2" sourceRef="promise" targetRef="decide"/>
+              <userTask id="decide" camunda:candidateGroups="amr" camunda:formRef="decide"
+                camunda:formRefBinding="deployment"/>
+              <sequenceFlow id="f3" sourceRef="decide" targetRef="decided"/>
+              <exclusiveGateway id="decided" default="granted"/>
+              <sequenceFlow id="more" sourceRef="decided" targetRef="ask"><conditionExpression
+                xsi:type="tFormalExpression" language="feel">verdict = "more"</conditionExpression></sequenceFlow>
+              <sequenceFlow id="granted" sourceRef="decided" targetRef="done"/>
+              <serviceTask id="ask" camunda:delegateExpression="${ask}"/>
+              <sequenceFlow id="f4" sourceRef="ask" targetRef="supply"/>
+              <userTask id="supply" camunda:assignee="${applicant}" camunda:dueDate="${supplyDue}"
+                camunda:formRef="apply" camunda:formRefBinding="deployment"/>
+              <sequenceFlow id="f5" sourceRef="supply" targetRef="promise"/>
+              <endEvent id="done"/>
+             </process>
+             <process id="evl" name="Follow-up" isExecutable="true">
+              <startEvent id="rated"/>
+              <sequenceFlow id="g1" sourceRef="rated" targetRef="look"/>
+              <userTask id="look" camunda:candidateGroups="hotline" camunda:formRef="look"
+                camunda:formRefBinding="deployment"/>
+              <sequenceFlow id="g2" sourceRef="look" targetRef="looked"/>
+              <endEvent id="looked"/>
+             </process>
+            </definitions>""";
+
+    private static final String APPLY = """
+            {"id":"apply","components":[{"type":"textfield","key":"company","properties":{"privacy":"public"}}]}""";
+
+    private static final String DECIDE = """
+            {"id":"decide","components":[{"type":"textfield","key":"verdict","properties":{"privacy":"public"}}]}""";
+
+    private static final String LOOK = """
+            {"id":"look","components":[{"type":"textarea","key":"comment","readonly":true},
+             {"type":"textfield","key":"excludedAs","properties":{"privacy":"public"}}]}""";
+
+    final InMemoryLedger ledger = new InMemoryLedger();
+    final Engine engine;
+    private final KeysInMemory keys = new KeysInMemory();
+    private final Path folder;
+    private final List<NoticeChannel> channels;
+    private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
+
+    final Clock clock = new Clock() {
+        @Override
+        public Instant instant() {
+            return Instant.ofEpochMilli(System.currentTimeMillis()).plus(ahead.get());
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return ZoneOffset.UTC;
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+            throw new UnsupportedOperationException("this clock speaks UTC");
+        }
+    };
+
+    Permit(Path folder, NoticeChannel... channels) {
+        this.folder = folder;
+        this.channels = List.of(channels);
+        engine = start();
+    }
+
+    /** A node on an empty database: what it knows, it has from the ledger. */
+    Engine start() {
+        Work promise = context -> {
+            context.deadlines(context.now().plus(DAY), context.now().plus(DAY.multipliedBy(3)));
+            context.status(Status.OPEN);
+        };
+        Work ask = context -> {
+            context.set("supplyDue", context.now().plus(DAY.multipliedBy(5)));
+            context.status(Status.SUPPLEMENT_ASKED);
+        };
+        ServiceBundle bundle = new ServiceBundle(
+                "permit",
+                Workbench.files("permit.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE, "look.form", LOOK),
+                Map.of("promise", promise, "ask", ask));
+        EngineConfig.Database database = TrialDatabase.in(folder.resolve(UUID.randomUUID().toString()));
+        return EngineNode.start(
+                new EngineConfig("engine-1", database, clock, List.of(bundle), Map.of(), false).notifying(channels),
+                ledger,
+                keys);
+    }
+
+    static Actor newcomer() {
+        return new Actor("p-" + UUID.randomUUID(), "public", Set.of(Actor.Role.APPLICANT), Set.of());
+    }
+
+    void pass(Duration time) {
+        ahead.updateAndGet(time::plus);
+    }
+
+    String file(Actor applicant) {
+        return Moving.file(engine, applicant, "permit", Map.of("company", "天山乳业"));
+    }
+
+    void complete(Actor actor, String number, Map<String, Object> values) {
+        String task = engine.tasks().inbox(actor, number).getFirst().id();
+        Moving.PATIENT.complete(engine.tasks(), actor, task, values);
+    }
+
+    String granted(Actor applicant) {
+        String number = file(applicant);
+        complete(Workbench.AMR_LI, number, Map.of("verdict", "grant"));
+        return number;
+    }
+
+    /** As a stranger reads them. */
+    String publicRecords() {
+        return ledger.leaves(0, ledger.head().size()).stream()
+                .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** The database is what the ledger says (I3), and all that the ledger says is lawful and judged (I5). */
+    void isInOrder() {
+        LicenceNode.agrees(engine);
+        Judge judge = engine.judge();
+        for (long leaf = 0; leaf < ledger.head().size(); leaf++) {
+            assertThat(judge.judge(leaf, ledger.leaf(leaf).publicPart())).isEmpty();
+        }
+    }
+
+    @Override
+    public void close() {
+        engine.close();
+    }
+}

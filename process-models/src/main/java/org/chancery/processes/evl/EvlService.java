@@ -1,0 +1,61 @@
+package org.chancery.processes.evl;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.chancery.engine.Cases;
+import org.chancery.engine.Ratings;
+import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.Work;
+import org.chancery.rules.LegalClock;
+
+/** The service as the application starts it. Nobody applies for it: a bad rating opens its cases. */
+public final class EvlService {
+
+    /** Process key. */
+    public static final String KEY = Ratings.FOLLOW_UP;
+
+    private EvlService() {}
+
+    /** @param clock counts the deadlines; its zone is the office's */
+    public static ServiceBundle bundle(LegalClock clock) {
+        Limits limits = new Limits(clock);
+        Map<String, Work> works = Map.of(
+                "evlStartClock", limits::start,
+                "evlContactMissed", context -> context.set("contactMissed", true),
+                "evlPromiseAnswer", Limits::promiseAnswer,
+                "evlNoteAnswer", Limits::noteAnswer,
+                "evlOfferAppeal", limits::offerAppeal,
+                "evlTakeAppeal", limits::takeAppeal,
+                "evlReopen", limits::reopen,
+                "evlClose", EvlService::close);
+        return new ServiceBundle(KEY, resources(), works);
+    }
+
+    private static void close(Work.Context context) {
+        boolean stands = context.variable("excludedAs").filter(Limits.NOT_EXCLUDED::equals).isPresent();
+        context.status(stands ? Cases.Status.GRANTED : Cases.Status.REFUSED);
+    }
+
+    private static Map<String, byte[]> resources() {
+        Map<String, byte[]> resources = new HashMap<>();
+        Stream.concat(
+                        Stream.of("evl.bpmn", "evl_en.properties", "evl_zh_CN.properties"),
+                        Stream.of("contact", "fix", "reply", "call-back", "respond", "review")
+                                .map(form -> "evl-" + form + ".form"))
+                .forEach(name -> resources.put(name, read(name)));
+        resources.put("evl-screening.dmn", read("/decisions/evl-screening.dmn"));
+        return resources;
+    }
+
+    private static byte[] read(String resource) {
+        try (InputStream in = EvlService.class.getResourceAsStream(resource)) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package org.chancery.processes.evl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.Cases;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Models;
+import org.chancery.engine.Ratings;
+import org.chancery.engine.Ratings.Exclusion;
+import org.chancery.engine.Ratings.Grade;
+import org.chancery.processes.est.EstChecks;
+import org.chancery.processes.est.EstService;
+import org.chancery.processes.scenario.EngineOffice;
+import org.chancery.processes.scenario.MovableClock;
+import org.chancery.processes.scenario.Play;
+import org.chancery.processes.scenario.Scenario;
+import org.chancery.rules.LegalClock;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scenarios of P25, each after a case of P01, through the real engine and a quorum of three voters. */
+class EvlScenarioIT {
+
+    private static final Path FOLDER = Path.of("src/test/resources/scenarios");
+
+    @TempDir
+    static Path data;
+
+    private static EngineOffice office;
+
+    @BeforeAll
+    static void open() {
+        MovableClock clock = new MovableClock(Instant.parse("2026-11-23T00:00:00Z"));
+        LegalClock legal = LegalClock.china();
+        office = new EngineOffice(
+                data, clock, List.of(EstService.bundle(legal), EvlService.bundle(legal)), EstChecks.all(clock, legal));
+    }
+
+    @AfterAll
+    static void close() {
+        if (office != null) {
+            try (EngineOffice open = office) {
+                assertThat(open.judged()).as("all is lawful, and all is judged").isEmpty();
+                assertThat(open.audit().differences()).isEmpty();
+                assertThat(open.publicRecords()).doesNotContain("窗口", "13900000000");
+            }
+        }
+    }
+
+    private static void play(Path file) {
+        Map<String, Object> usual = Scenario.read(FOLDER.resolve("est/application.values"))
+                .steps()
+                .getFirst()
+                .values();
+        office.fresh(Set.of("companyName", "address"));
+        new Play(office, usual).run(Scenario.read(file));
+    }
+
+    @Test
+    void thePublicCountIsWhatAStrangerCountsInTheLedger() throws IOException {
+        try (Stream<Path> files = Files.list(FOLDER.resolve("evl"))) {
+            files.sorted().forEach(EvlScenarioIT::play);
+        }
+        Ratings.Count expected = new Ratings.Count(
+                EstService.KEY,
+                Map.of(Grade.DISSATISFIED, 3L, Grade.VERY_DISSATISFIED, 1L),
+                Map.of(Exclusion.MALICIOUS, 1L),
+                3,
+                1);
+        assertThat(office.engine().workplace().ratings().counts()).containsExactly(expected);
+        assertThat(counted(office.publicRecords())).isEqualTo(expected);
+        assertThat(expected.open()).isZero();
+        for (String number : followUps()) {
+            assertThatThrownBy(() -> office.engine().cases().view(EngineOffice.clerk("amr"), number))
+                    .isInstanceOf(EngineException.NotFound.class);
+        }
+    }
+
+    private static List<String> followUps() {
+        List<String> numbers = office.engine().cases().list(EngineOffice.clerk("hotline"), "", 0, 100).stream()
+                .map(Cases.Summary::number)
+                .toList();
+        assertThat(numbers).hasSize(4).allMatch(number -> number.startsWith("EVL-"));
+        return numbers;
+    }
+
+    private static Ratings.Count counted(String records) throws IOException {
+        Map<Grade, Long> grades = new HashMap<>();
+        Map<Exclusion, Long> excluded = new HashMap<>();
+        Map<Boolean, Long> inTime = new HashMap<>();
+        for (String record : records.split("\n")) {
+            for (JsonNode told : new ObjectMapper().readTree(record).path("transitions")) {
+                if (told.path("type").asText().equals("rated")) {
+                    grades.merge(Grade.valueOf(told.get("grade").asText()), 1L, Long::sum);
+                } else if (told.path("type").asText().equals("rating-settled")) {
+                    inTime.merge(told.get("inTime").asBoolean(), 1L, Long::sum);
+                    if (told.has("excluded")) {
+                        excluded.merge(Exclusion.valueOf(told.get("excluded").asText()), 1L, Long::sum);
+                    }
+                }
+            }
+        }
+        return new Ratings.Count(EstService.KEY, grades, excluded, inTime.get(true), inTime.get(false));
+    }
+
+    @Test
+    void nobodyAppliesForIt() {
+        assertThat(office.engine().models().services()).map(Models.Service::key).containsExactly(EstService.KEY);
+        assertThatThrownBy(() -> office.engine().cases().start(EngineOffice.APPLICANT, EvlService.KEY, Map.of(), "k"))
+                .isInstanceOf(EngineException.NotFound.class);
+    }
+}
