@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
 /** Starts one node and its console. The parts are put together here and in {@link NodeParts} and {@link ConsoleParts}. */
 @SpringBootApplication(scanBasePackages = "org.chancery.console")
 @ConfigurationPropertiesScan("org.chancery")
-@Import({NodeParts.class, ConsoleParts.class, StartReport.class})
+@Import({NodeParts.class, ConsoleParts.class, NoticeParts.class, StartReport.class})
 @Push
 @StyleSheet(Lumo.STYLESHEET)
 @StyleSheet("console/tokens.css")
@@ -30,6 +30,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/figures.css")
 @StyleSheet("console/case.css")
 @StyleSheet("console/pages.css")
+@StyleSheet("console/notices.css")
 public class Application implements AppShellConfigurator {
 
     private static final long serialVersionUID = 1;

@@ -20,6 +20,7 @@ import org.chancery.console.shell.Texts;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineRest;
+import org.chancery.engine.NoticeChannel;
 import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.Shards;
 import org.chancery.ledger.Cluster;
@@ -31,11 +32,13 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Signing;
 import org.chancery.processes.est.EstChecks;
 import org.chancery.processes.est.EstService;
+import org.chancery.processes.evl.EvlService;
 import org.chancery.rules.BadCalendarException;
 import org.chancery.rules.HolidayCalendar;
 import org.chancery.rules.LegalClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -146,8 +149,8 @@ class NodeParts {
     }
 
     @Bean
-    EngineConfig engineConfig(ChanceryProperties properties, Clock clock) {
-        return config(properties, clock);
+    EngineConfig engineConfig(ChanceryProperties properties, Clock clock, ObjectProvider<NoticeChannel> channels) {
+        return config(properties, clock).notifying(channels.orderedStream().toList());
     }
 
     @Bean
@@ -187,7 +190,7 @@ class NodeParts {
                         "engine-1",
                         database(properties),
                         clock,
-                        List.of(EstService.bundle(legal)),
+                        List.of(EvlService.bundle(legal), EstService.bundle(legal)),
                         EstChecks.all(clock, legal),
                         true)
                 .keepingIn(properties.data().resolve("engine"));

@@ -28,6 +28,8 @@ public final class DemoAccounts {
             clerk("medical", "周杰", "Zhou Jie", "nhsa"),
             clerk("fund", "吴霞", "Wu Xia", "hpf"),
             clerk("bank", "郑涛", "Zheng Tao", "bank"),
+            clerk("hotline", "许诺", "Xu Nuo", "hotline"),
+            new Demo("hotline2", "韩雪", "Han Xue", "hotline", Role.CLERK, Set.of("hotline-review")),
             new Demo("analyst", "林青", "Lin Qing", "office", Role.ANALYST, Set.of()),
             new Demo("operator", "马骏", "Ma Jun", "office", Role.PROCESS_OPERATOR, Set.of()),
             new Demo("auditor", "何静", "He Jing", "audit", Role.AUDITOR, Set.of()),

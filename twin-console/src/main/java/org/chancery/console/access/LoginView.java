@@ -41,7 +41,7 @@ public class LoginView extends Screen implements BeforeEnterObserver {
         add(new H1(t("login.title")), form);
         Paragraph check = new Paragraph(new Anchor("verify", t("login.verify")));
         check.addClassName("hint");
-        add(check);
+        add(check, new Paragraph(new Anchor("ratings", t("rate.public"))));
         if (environment.acceptsProfiles(Profiles.of("demo"))) {
             add(demo());
         }

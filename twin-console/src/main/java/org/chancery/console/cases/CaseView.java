@@ -16,6 +16,7 @@ import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.erasures.ErasureWords;
 import org.chancery.console.erasures.OwnErasure;
+import org.chancery.console.ratings.OwnRating;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.Notice;
@@ -62,6 +63,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
     private final transient Refusals refusals;
     private transient TypedGrounds typed = new TypedGrounds();
     private final OwnErasure own;
+    private final OwnRating rating;
     private transient Shown shown;
     private String number = "";
     private long at = NOW;
@@ -88,6 +90,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         this.facts = new CaseFacts(texts);
         this.seal = new SealPanel(time);
         this.seals = new Section(seal);
+        this.rating = new OwnRating(engine, refusals);
         this.own = new OwnErasure(engine, refusals, erasures);
         addClassNames("wide", "case-page");
         RouterLink back = new RouterLink(t("case.back"), CasesView.class);
@@ -97,7 +100,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         where.addClassName("where");
         Div below = new Div(facts, trail);
         below.addClassName("below");
-        add(back, past, head, where, seals, below, own);
+        add(back, past, head, rating, where, seals, below, own);
         live.refresh(this, this::show);
     }
 
@@ -131,6 +134,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         Cases.View view = at == NOW
                 ? engine.cases().view(SignedIn.actor(), number)
                 : engine.cases().view(SignedIn.actor(), number, at);
+        rating.show(view.summary(), at == NOW);
         List<Cases.Step> steps = engine.cases().trail(SignedIn.actor(), number);
         List<Tasks.Task> mine = at == NOW ? engine.tasks().inbox(SignedIn.actor(), number) : List.of();
         Seals.Seal signed = at == NOW || shown == null ? engine.seals().of(SignedIn.actor(), number) : shown.seal();

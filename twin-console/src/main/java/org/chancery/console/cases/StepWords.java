@@ -38,6 +38,8 @@ record StepWords(
             "status",
             "decision",
             "deadlines",
+            "rated",
+            "rating-settled",
             "modified",
             "migrated",
             "message-sent",

@@ -15,6 +15,7 @@ import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.form.TypedInput;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Engine;
 import org.chancery.engine.Shards;
 
 /** The frame of the console: masthead, navigation by role, and whether the log accepts writes. */
@@ -26,7 +27,7 @@ public class ConsoleLayout extends AppLayout {
 
     private final transient AuthenticationContext session;
 
-    public ConsoleLayout(AuthenticationContext session, Shards shards, LiveChanges live) {
+    public ConsoleLayout(AuthenticationContext session, Engine engine, Shards shards, LiveChanges live) {
         this.session = session;
         Account person = SignedIn.current().account();
         setPrimarySection(Section.NAVBAR);
@@ -44,7 +45,7 @@ public class ConsoleLayout extends AppLayout {
                 right);
         KeyHelp help = new KeyHelp();
         addToNavbar(help); // a closed drawer would hide it
-        addToDrawer(who(person), new Navigation(person.roles()), help.button());
+        addToDrawer(who(person), new Navigation(person.roles()).with("notices", () -> new UnreadCount(engine, live)), help.button());
     }
 
     @Override

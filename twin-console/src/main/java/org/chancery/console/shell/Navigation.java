@@ -9,6 +9,7 @@ import static org.chancery.engine.Actor.Role.DATA_OFFICER;
 import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
 import static org.chancery.engine.Actor.Role.SUPERVISOR;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Nav;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.chancery.engine.Actor.Role;
 
 /** The pages that a person's roles lead to, in groups. It only shows the way: each view says itself whom it admits. */
@@ -36,6 +38,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.mine", "cases", Group.WORK, "case", APPLICANT),
             item("nav.inbox", "inbox", Group.WORK, "inbox", CLERK),
             item("nav.asked", "inbox", Group.WORK, "inbox", APPLICANT),
+            item("nav.notices", "notices", Group.WORK, "bell", APPLICANT),
             item("nav.cases", "cases", Group.WORK, "case", CLERK, SUPERVISOR, PROCESS_OPERATOR),
             item("nav.cases", "cases", Group.WORK, "case", AUDITOR, DATA_OFFICER, ADMINISTRATOR),
             item("nav.erasures", "erasures", Group.WORK, "erase", DATA_OFFICER),
@@ -46,7 +49,8 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),
             item("nav.nodes", "nodes", Group.TRUST, "nodes", AUDITOR, ADMINISTRATOR),
             item("nav.shards", "shards", Group.TRUST, "layers", ADMINISTRATOR),
-            item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()));
+            item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()),
+            item("nav.ratings", "ratings", Group.TRUST, "star", Role.values()));
 
     /** What each role comes here for; of a person's roles the first decides. */
     static final List<Map.Entry<Role, String>> HOMES = List.of(
@@ -119,6 +123,12 @@ class Navigation extends Nav implements AfterNavigationObserver {
             link.setTitle("Alt+Shift+" + links.size());
         }
         return link;
+    }
+
+    /** Puts something behind the name of a page, if this person is led there. */
+    Navigation with(String path, Supplier<Component> more) {
+        Optional.ofNullable(links.get(path)).ifPresent(link -> link.add(more.get()));
+        return this;
     }
 
     /** Marks the page that is shown, or the nearest one above it. */

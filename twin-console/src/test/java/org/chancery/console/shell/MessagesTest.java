@@ -20,6 +20,8 @@ import org.chancery.engine.Availability;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Erasures;
 import org.chancery.engine.Nodes;
+import org.chancery.engine.Notices;
+import org.chancery.engine.Ratings;
 import org.chancery.ledger.LedgerStatus;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +65,10 @@ class MessagesTest {
         Stream.of(
                         keys("status.", Cases.Status.values()),
                         keys("role.", Actor.Role.values()),
+                        keys("told.", Notices.Kind.values()),
+                        keys("delivery.", Notices.Delivery.values()),
+                        keys("grade.", Ratings.Grade.values()),
+                        keys("exclusion.", Ratings.Exclusion.values()),
                         keys("availability.", Availability.values()),
                         keys("erasure.ground.", Erasures.Ground.values()),
                         keys("erasure.state.", Erasures.State.values()),

@@ -1,0 +1,69 @@
+package org.chancery.console.notices;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The mail server through which notices are sent, under {@code chancery.mail.*}; alike on all nodes.
+ *
+ * @param host its name, which its certificate must bear; no mail is sent if it is empty, which is the default
+ * @param port default 587
+ * @param security default {@code starttls}
+ * @param user under which this node signs in there; default none
+ * @param passwordFile file whose first line is that user's password
+ * @param from the sender's address, with a name if wanted; its domain ends each Message-ID
+ * @param console the address at which applicants reach the console, for links; default none
+ * @param timeout for connecting, and for each answer; default 20 s
+ */
+@ConfigurationProperties("chancery.mail")
+public record MailSettings(
+        @DefaultValue("") String host,
+        @DefaultValue("587") int port,
+        @DefaultValue("starttls") Security security,
+        @DefaultValue("") String user,
+        @DefaultValue("") String passwordFile,
+        @DefaultValue("") String from,
+        @DefaultValue("") String console,
+        @DefaultValue("20s") Duration timeout) {
+
+    public MailSettings {
+        if (!host.isEmpty() && !from.contains("@")) {
+            throw new IllegalArgumentException("chancery.mail.from must be the address from which notices are sent");
+        }
+        if (user.isEmpty() != passwordFile.isEmpty()) {
+            throw new IllegalArgumentException("chancery.mail.user and chancery.mail.password-file go together");
+        }
+        if (!user.isEmpty() && security == Security.NONE) {
+            throw new IllegalArgumentException("chancery.mail.security is none: no password is sent in clear");
+        }
+    }
+
+    /** How the way to the server is kept private. */
+    public enum Security {
+        /** RFC 3207; a server that does not offer it gets nothing. */
+        STARTTLS,
+        /** From the first byte, RFC 8314. */
+        TLS,
+        /** For a relay on the same machine. */
+        NONE
+    }
+
+    /** @throws UncheckedIOException if its file cannot be read */
+    Optional<String> password() {
+        if (passwordFile.isEmpty()) {
+            return Optional.empty();
+        }
+        try (Stream<String> lines = Files.lines(Path.of(passwordFile))) {
+            return Optional.of(lines.findFirst().orElse(""));
+        } catch (IOException e) {
+            throw new UncheckedIOException("chancery.mail.password-file cannot be read: " + passwordFile, e);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** 好差评: rating a case, and the public count. */
+package org.chancery.console.ratings;

@@ -1,0 +1,144 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import jakarta.mail.internet.MimeMessage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.chancery.engine.Cases;
+import org.chancery.engine.Engine;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An applicant is told, on the screen and by e-mail, and rates; the hotline follows up; a stranger sees the count. */
+class NoticesIT {
+
+    private static final String ADDRESS = "chen@example.org";
+
+    /** Among what the gallery knows to be entered by people. */
+    private static final String COMMENT = "住所证明与申请不符";
+
+    @TempDir
+    static Path data;
+
+    private static GreenMail mail;
+    private static Office office;
+
+    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+
+    @BeforeAll
+    static void open() {
+        ServerSetup smtp = ServerSetup.SMTP.dynamicPort();
+        smtp.setServerStartupTimeout(60_000);
+        mail = new GreenMail(smtp);
+        mail.start();
+        Map<String, String> settings = Map.of(
+                "chancery.mail.host", "127.0.0.1",
+                "chancery.mail.port", String.valueOf(mail.getSmtp().getPort()),
+                "chancery.mail.security", "none",
+                "chancery.mail.from", "notices@office.example");
+        settings.forEach(System::setProperty);
+        try {
+            office = new Office(data);
+        } finally {
+            settings.keySet().forEach(System::clearProperty);
+        }
+    }
+
+    @AfterAll
+    static void close() {
+        mail.stop();
+        office.close();
+    }
+
+    @Test
+    void fromTheFirstNoticeToThePublicCount() throws Exception {
+        String number = FiledCase.file(office, "乌鲁木齐红柳软件有限公司");
+        Page chinese = office.person("founder");
+        Page english = office.person("founder", "en", ColorScheme.LIGHT, 1280, 800);
+        isTold(chinese, number);
+        english.navigate("notices");
+        assertThat(english.locator(".told li").first()).containsText("Your case is closed: Refused");
+        gallery.look(english, "notices", "en");
+        chinese.getByText("标为已读").click();
+        assertThat(english.locator(".told-bar")).hasText("0 unread");
+        assertThat(english.locator(".unread-count")).isHidden();
+
+        english.navigate("case/" + number);
+        english.getByText("Send rating").click();
+        assertThat(english.locator(".own-rating")).containsText("Choose one of the five grades");
+        english.close();
+        rates(chinese, number);
+        isFollowedUp(number);
+        for (String language : List.of("zh-CN", "en")) {
+            Page stranger = office.visitor(language, ColorScheme.LIGHT, 1280, 800);
+            stranger.navigate("ratings");
+            assertThat(stranger.locator("tbody tr").nth(3)).containsText("100%");
+            gallery.look(stranger, "ratings", language);
+        }
+        assertThat(gallery.findings()).isEmpty();
+        assertThat(office.complaints).isEmpty();
+    }
+
+    private void isTold(Page founder, String number) throws Exception {
+        founder.navigate("notices");
+        assertThat(founder.locator(".unread-count")).hasText("1 条未读");
+        founder.locator("#contact-mail").fill("chen");
+        founder.getByText("保存地址").click();
+        assertThat(founder.locator(".contact .notice-problem")).containsText("无法向该地址发送通知");
+        founder.locator("#contact-mail").fill(ADDRESS);
+        founder.getByText("保存地址").click();
+        assertThat(founder.locator(".told li")).containsText("电子邮件：已发送");
+
+        FiledCase.complete(
+                office,
+                "registrar",
+                number,
+                Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", COMMENT));
+
+        assertThat(founder.getByText("电子邮件：已发送")).hasCount(2);
+        MimeMessage[] mails = mail.getReceivedMessages();
+        assertThat(mails).hasSize(2);
+        assertThat(mails[0].getContent().toString()).contains("已收件", "前告知进展");
+        assertThat(mails[1].getContent().toString()).contains("已办结", "行政复议");
+        assertThat(mails[1].getAllRecipients()[0].toString()).isEqualTo(ADDRESS);
+        gallery.look(founder, "notices", "zh-CN");
+    }
+
+    private void rates(Page founder, String number) {
+        founder.navigate("case/" + number);
+        founder.getByLabel("非常满意").focus();
+        for (int grade = 0; grade < 3; grade++) {
+            founder.keyboard().press("ArrowDown");
+        }
+        founder.locator("#rating-comment").fill(COMMENT);
+        founder.locator("#rating-phone").fill("13900000000");
+        gallery.look(founder, "rate", "zh-CN");
+        founder.getByText("提交评价").click();
+        assertThat(founder.locator(".own-rating")).containsText("您的评价：不满意");
+        founder.close();
+    }
+
+    private void isFollowedUp(String rated) {
+        Cases cases = office.part(Engine.class).cases();
+        String followUp = cases.list(FiledCase.actor(office, "hotline"), "", 0, 10)
+                .getFirst()
+                .number();
+        Page hotline = office.person("hotline");
+        hotline.navigate("case/" + followUp);
+        assertThat(hotline.locator(".screen")).containsText(COMMENT);
+        assertThat(hotline.locator(".screen")).containsText("因差评立案");
+        assertThat(hotline.locator(".screen")).not().containsText(rated);
+        hotline.locator("chancery-diagram [data-element-id=callBack]").waitFor();
+        hotline.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screens", "follow-up.png")));
+        hotline.close();
+    }
+}
