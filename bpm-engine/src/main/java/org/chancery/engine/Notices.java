@@ -20,6 +20,9 @@ public interface Notices {
     /** The languages in which notices are sent. */
     Set<String> LANGUAGES = Set.of("zh-CN", "en");
 
+    /** With the channel's name before it: the personal field that holds an address, as {@link Erasures} lists it. */
+    String ADDRESS_FIELD = "@notices";
+
     Comparator<Notice> NEWEST_FIRST = Comparator.comparing(Notice::at)
             .thenComparing(Notice::caseNumber)
             .thenComparing(Notice::number)

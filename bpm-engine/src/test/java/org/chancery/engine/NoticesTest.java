@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.LicenceNode.until;
 import static org.chancery.engine.Permit.DAY;
+import static org.chancery.engine.casework.Workbench.ADMIN;
 import static org.chancery.engine.casework.Workbench.AMR_LI;
 import static org.chancery.engine.casework.Workbench.OFFICER;
 import static org.chancery.engine.casework.Workbench.SECOND_OFFICER;
@@ -23,6 +24,7 @@ import org.chancery.engine.Notices.Contact;
 import org.chancery.engine.Notices.Delivery;
 import org.chancery.engine.Notices.Kind;
 import org.chancery.engine.Notices.Notice;
+import org.chancery.engine.trial.KeysInMemory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -214,6 +216,35 @@ class NoticesTest {
             assertThat(handed(underWay)).hasSize(1);
             assertThat(next.workplace().notices().list(applicant, 1).getFirst().deliveries())
                     .containsEntry("mail", Delivery.UNCONFIRMED);
+        }
+    }
+
+    @Test
+    void anAddressFollowsItsApplicantIntoAnotherShardAndRatingsAreAddedUp(@TempDir Path folder)
+            throws InterruptedException {
+        InMemoryLedger main = new InMemoryLedger();
+        main.sides(new InMemorySides());
+        EngineConfig config = Moving.config("engine-1", folder, context -> {}).notifying(List.of(new Trial("mail")));
+        try (ShardedEngine engine = ShardedEngine.start(config, main, new KeysInMemory())) {
+            engine.shards().add(ADMIN, "east", Set.of("31"));
+            Notices all = engine.workplace().notices();
+            String here = Moving.file(engine, applicant, "leave", Moving.form("pine", "6501", "elsewhere"));
+            all.sendTo(applicant, new Contact("mail", "founder@example.org", "en"));
+            String there = Moving.file(engine, applicant, "leave", Moving.form("larch", "3101", "elsewhere"));
+
+            until("both", () -> !handed(here).isEmpty() && !handed(there).isEmpty());
+            assertThat(all.list(applicant, 10)).map(Notice::caseNumber).containsExactly(there, here);
+            all.markRead(applicant, Set.of(there + ".1"));
+            assertThat(all.unread(applicant)).isOne();
+            all.stopSending(applicant, "mail");
+            assertThat(all.contacts(applicant)).isEmpty();
+
+            Ratings ratings = engine.workplace().ratings();
+            for (String number : List.of(here, there)) {
+                Moving.decide(engine, number, "granted");
+                ratings.rate(applicant, number, Ratings.Grade.DISSATISFIED, "", ""); // no follow-up is deployed here
+            }
+            assertThat(ratings.counts()).map(Ratings.Count::open).containsExactly(2L);
         }
     }
 

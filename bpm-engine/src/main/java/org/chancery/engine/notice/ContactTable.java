@@ -3,6 +3,7 @@ package org.chancery.engine.notice;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.Notices;
 import org.chancery.engine.Notices.Contact;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseKeys;
@@ -68,6 +69,6 @@ record ContactTable(Connection connection) {
     }
 
     private static String field(String channel) {
-        return channel + "@notices";
+        return channel + Notices.ADDRESS_FIELD;
     }
 }

@@ -22,21 +22,21 @@ public final class EvlService {
 
     /** @param clock counts the deadlines; its zone is the office's */
     public static ServiceBundle bundle(LegalClock clock) {
-        Limits limits = new Limits(clock);
+        DueDates dates = new DueDates(clock);
         Map<String, Work> works = Map.of(
-                "evlStartClock", limits::start,
+                "evlStartClock", dates::start,
                 "evlContactMissed", context -> context.set("contactMissed", true),
-                "evlPromiseAnswer", Limits::promiseAnswer,
-                "evlNoteAnswer", Limits::noteAnswer,
-                "evlOfferAppeal", limits::offerAppeal,
-                "evlTakeAppeal", limits::takeAppeal,
-                "evlReopen", limits::reopen,
+                "evlPromiseAnswer", DueDates::promiseAnswer,
+                "evlNoteAnswer", DueDates::noteAnswer,
+                "evlOfferAppeal", dates::offerAppeal,
+                "evlTakeAppeal", dates::takeAppeal,
+                "evlReopen", dates::reopen,
                 "evlClose", EvlService::close);
         return new ServiceBundle(KEY, resources(), works);
     }
 
     private static void close(Work.Context context) {
-        boolean stands = context.variable("excludedAs").filter(Limits.NOT_EXCLUDED::equals).isPresent();
+        boolean stands = context.variable("excludedAs").filter(DueDates.NOT_EXCLUDED::equals).isPresent();
         context.status(stands ? Cases.Status.GRANTED : Cases.Status.REFUSED);
     }
 

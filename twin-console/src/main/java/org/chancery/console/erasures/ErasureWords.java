@@ -16,6 +16,7 @@ import org.chancery.engine.Erasures.Erasure;
 import org.chancery.engine.Erasures.Hold;
 import org.chancery.engine.Erasures.Person;
 import org.chancery.engine.Erasures.State;
+import org.chancery.engine.Notices;
 
 /** Erasures in the words of one reader. */
 public final class ErasureWords {
@@ -56,7 +57,9 @@ public final class ErasureWords {
     }
 
     private String field(Cases.Field field, Locale locale) {
-        String label = ModelTexts.choose(field.labels(), locale);
+        String label = field.name().endsWith(Notices.ADDRESS_FIELD)
+                ? say(locale, "contact.field")
+                : ModelTexts.choose(field.labels(), locale);
         int place = field.name().indexOf('[');
         String name = place < 0
                 ? label

@@ -6,7 +6,7 @@ import org.chancery.engine.Work.Context;
 import org.chancery.rules.LegalClock;
 
 /** The dates of a follow-up, in working days. */
-record Limits(LegalClock clock) {
+record DueDates(LegalClock clock) {
 
     /** What the decision, and a review, say of a rating that stands. */
     static final String NOT_EXCLUDED = "none";
