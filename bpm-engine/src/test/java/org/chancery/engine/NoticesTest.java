@@ -82,7 +82,6 @@ class NoticesTest {
     static void close() {
         try (Permit closing = office) {
             closing.isInOrder();
-            assertThat(closing.publicRecords()).contains("notices-settled").doesNotContain("example.org");
         } finally {
             STUCK.countDown();
         }
@@ -192,6 +191,7 @@ class NoticesTest {
         delivered(applicant, Delivery.SENT);
 
         assertThat(handed(again)).map(letter -> letter.notice().id()).containsExactly(again + ".1", again + ".1");
+        assertThat(office.publicRecords()).contains("notices-settled").doesNotContain("example.org");
         assertThat(handed(never)).hasSize(1);
         assertThat(handed(perhaps)).hasSize(1);
         assertThat(newest(doubted).deliveries()).containsEntry("mail", Delivery.UNCONFIRMED);

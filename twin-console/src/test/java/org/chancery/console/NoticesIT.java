@@ -69,7 +69,7 @@ class NoticesIT {
         assertThat(english.locator(".told li").first()).containsText("Your case is closed: Refused");
         gallery.look(english, "notices", "en");
         chinese.getByText("标为已读").click();
-        assertThat(english.locator(".told-bar")).hasText("0 unread");
+        assertThat(english.locator(".told-bar [role=status]")).hasText("0 unread");
         assertThat(english.locator(".unread-count")).isHidden();
 
         english.navigate("case/" + number);
