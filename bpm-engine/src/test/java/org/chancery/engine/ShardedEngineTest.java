@@ -83,6 +83,21 @@ class ShardedEngineTest {
     }
 
     @Test
+    void anInboxIsOneListOverAllShards() {
+        List<String> filed = List.of(file("larch 1", "3101"), file("larch 2", "6501"), file("larch 3", "3102"));
+        Inboxes inboxes = engine.workplace().inboxes();
+        Inboxes.Filter larch = Inboxes.Filter.of(Inboxes.Whose.UNASSIGNED).searching("larch");
+
+        Inboxes.Page page = inboxes.page(AMR_LI, larch, new Inboxes.Sort(Inboxes.Sort.By.TITLE, "", true), 1, 5);
+        assertThat(page.total()).isEqualTo(3);
+        assertThat(page.rows()).map(row -> row.task().caseNumber()).containsExactly(filed.get(1), filed.get(0));
+        assertThat(inboxes.next(AMR_LI, larch, ""))
+                .map(next -> next.row().task().caseNumber())
+                .hasValue(filed.getFirst());
+        assertThat(inboxes.counts(AMR_LI, List.of(larch, larch.in("31")))).containsExactly(2, 1);
+    }
+
+    @Test
     void noShardTakesWhatIsAnothers() {
         refused(() -> node.shard(EAST).cases().start(FOUNDER, "leave", form("a", "65", ""), "a"), "case.other-shard");
         refused(

@@ -92,6 +92,12 @@ class StandbyIT extends OnThreeNodes {
                 () -> there.tasks().inbox(AMR_LI).stream()
                         .anyMatch(task -> task.caseNumber().equals(number)));
         String task = task(there, AMR_LI, number);
+        Inboxes inboxes = there.workplace().inboxes();
+        Inboxes.Filter mine = Inboxes.Filter.of(Inboxes.Whose.MINE);
+        assertThat(inboxes.next(AMR_LI, Inboxes.Filter.of(Inboxes.Whose.TO_DO), "")).isPresent();
+        assertThat(inboxes.ids(AMR_LI, mine)).containsExactly(task);
+        inboxes.move(AMR_LI, new Inboxes.Move(task, AMR_LI.personId(), ""));
+        assertThat(inboxes.ids(AMR_LI, mine)).isEmpty();
         there.tasks().claim(AMR_LI, task);
         assertThat(there.tasks().open(AMR_LI, task).task().assignee()).contains(AMR_LI.personId());
         assertThatThrownBy(() -> here.tasks().complete(AMR_WANG, task, Map.of("verdict", "grant")))

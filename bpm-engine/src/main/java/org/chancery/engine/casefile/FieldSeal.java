@@ -21,7 +21,7 @@ import org.chancery.ledger.Salt;
  * ciphertext moved to another row does not open. The commitment is HMAC-SHA-256 of the value under the salt: whoever is
  * given salt and value can check it, and once the key is erased nobody can guess the value from it.
  */
-final class FieldSeal {
+public final class FieldSeal {
 
     private static final int NONCE = 12;
     private static final int SALT = 16;
@@ -30,11 +30,11 @@ final class FieldSeal {
     private static final SecureRandom CHANCE = new SecureRandom();
 
     /** A sealed value and the commitment to it, base64url without padding. */
-    record Sealed(byte[] ciphertext, String commitment) {}
+    public record Sealed(byte[] ciphertext, String commitment) {}
 
     private FieldSeal() {}
 
-    static Sealed seal(byte[] key, String caseNumber, String field, String value) {
+    public static Sealed seal(byte[] key, String caseNumber, String field, String value) {
         byte[] nonce = random(NONCE);
         byte[] salt = random(SALT);
         byte[] text = value.getBytes(StandardCharsets.UTF_8);
@@ -54,7 +54,7 @@ final class FieldSeal {
     }
 
     /** @return the value, or empty if it was altered or sealed under another key */
-    static Optional<String> open(byte[] key, String caseNumber, String field, byte[] ciphertext) {
+    public static Optional<String> open(byte[] key, String caseNumber, String field, byte[] ciphertext) {
         return reveal(key, caseNumber, field, ciphertext).map(Personal::text);
     }
 

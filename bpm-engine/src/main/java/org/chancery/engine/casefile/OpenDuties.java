@@ -26,6 +26,11 @@ public final class OpenDuties {
 
     /** @return task id to duty; a task that is completed at this moment is offered to nobody */
     public Map<String, Duty> of(List<Task> tasks) {
+        return of(tasks.stream().collect(Collectors.toMap(Task::getId, task -> Optional.ofNullable(task.getAssignee()))));
+    }
+
+    /** @param tasks task id to the person id of its holder */
+    public Map<String, Duty> of(Map<String, Optional<String>> tasks) {
         if (tasks.isEmpty()) {
             return Map.of();
         }
@@ -35,15 +40,15 @@ public final class OpenDuties {
                         "select TASK_ID_, GROUP_ID_, USER_ID_ from ACT_RU_IDENTITYLINK where TYPE_ = 'candidate'"
                                 + " and TASK_ID_ in (" + marks + ")",
                         row -> new Offer(row.getString(1), row.getString(2), row.getString(3)),
-                        tasks.stream().map(Task::getId).toArray())
+                        tasks.keySet().toArray())
                 .stream()
                 .collect(Collectors.groupingBy(Offer::task));
         Map<String, Duty> duties = new HashMap<>();
-        tasks.forEach(task -> duties.put(task.getId(), duty(offers.getOrDefault(task.getId(), List.of()), task)));
+        tasks.forEach((task, holder) -> duties.put(task, duty(offers.getOrDefault(task, List.of()), holder)));
         return duties;
     }
 
-    private static Duty duty(List<Offer> offers, Task task) {
+    private static Duty duty(List<Offer> offers, Optional<String> holder) {
         Set<String> groups = new TreeSet<>();
         Set<String> persons = new TreeSet<>();
         offers.forEach(offer -> {
@@ -53,6 +58,6 @@ public final class OpenDuties {
                 persons.add(offer.person());
             }
         });
-        return new Duty(groups, persons, Optional.ofNullable(task.getAssignee()));
+        return new Duty(groups, persons, holder);
     }
 }

@@ -2,7 +2,9 @@ package org.chancery.engine.casefile;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -17,11 +19,17 @@ public record Seat(String personId, Set<String> groups, Set<String> services, Se
 
     /** Whether a case is among its services and jurisdictions. */
     public boolean covers(CaseFile file, CaseTable cases) {
-        if (!services.isEmpty() && !services.contains(file.service())) {
+        return covers(file.service(), () -> cases.jurisdiction(file.number()));
+    }
+
+    /** @param jurisdiction as {@link CaseTable#jurisdiction} tells it */
+    public boolean covers(String service, Supplier<Optional<String>> jurisdiction) {
+        if (!services.isEmpty() && !services.contains(service)) {
             return false;
         }
         return jurisdictions.isEmpty()
-                || cases.jurisdiction(file.number())
+                || jurisdiction
+                        .get()
                         .map(code -> jurisdictions.stream().anyMatch(code::startsWith))
                         .orElse(true);
     }

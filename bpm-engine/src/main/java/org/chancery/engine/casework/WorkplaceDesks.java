@@ -57,7 +57,10 @@ record WorkplaceDesks(
     }
 
     private Inboxes inboxes() {
-        return new InboxDesk();
+        InboxDesk desk =
+                new InboxDesk(engine, transactions, ledger, keys, models.files(), tasks, duties(), config.clock());
+        rounds.add(desk::prepare);
+        return desk;
     }
 
     private Papers papers() {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -32,6 +33,9 @@ final class Calls {
     /** A face that reads at {@code own}, and hands what changes something to {@code leader}. */
     static <T> T toLeader(Class<T> face, T own, Function<Act, String> leader) {
         return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, (proxy, method, args) -> {
+            if (method.isDefault() && !method.isAnnotationPresent(Changes.class)) {
+                return InvocationHandler.invokeDefault(proxy, method, args); // so that its acts reach the leader too
+            }
             if (!method.isAnnotationPresent(Changes.class)) {
                 return invoke(method, own, args);
             }

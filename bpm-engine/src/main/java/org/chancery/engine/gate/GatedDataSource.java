@@ -21,6 +21,11 @@ public final class GatedDataSource implements DataSource {
         this.gate = gate;
     }
 
+    /** For whoever has to know what the database holds. */
+    public Gate gate() {
+        return gate;
+    }
+
     @Override
     public Connection getConnection() throws SQLException {
         Connection real = pool.getConnection();

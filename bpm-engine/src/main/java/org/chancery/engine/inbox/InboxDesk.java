@@ -1,6 +1,138 @@
 package org.chancery.engine.inbox;
 
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Duties;
 import org.chancery.engine.Inboxes;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.gate.Gate;
+import org.chancery.engine.gate.GatedDataSource;
+import org.chancery.engine.inbox.Piles.Pile;
+import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.task.Standing;
+import org.chancery.engine.task.TaskDesk;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.PersonKeys;
+import org.operaton.bpm.engine.ProcessEngine;
 
-/** The face of inboxes. */
-public final class InboxDesk implements Inboxes {}
+/** The face of inboxes, over the open tasks that this node keeps in memory. */
+public final class InboxDesk implements Inboxes {
+
+    /** Of a round; the others wait for it. */
+    private static final long PREPARING_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Transactions transactions;
+    private final InstantSource clock;
+    private final OpenTasks open;
+    private final PersonMarks marks;
+    private final Offers offers;
+    private final Moves moves;
+    private final SavedFilters filters;
+
+    public InboxDesk(
+            ProcessEngine engine,
+            Transactions transactions,
+            Ledger ledger,
+            PersonKeys keys,
+            DeployedFiles files,
+            TaskDesk tasks,
+            Duties duties,
+            InstantSource clock) {
+        Layouts layouts = new Layouts(files);
+        Optional<Gate> gate = engine.getProcessEngineConfiguration().getDataSource() instanceof GatedDataSource gated
+                ? Optional.of(gated.gate())
+                : Optional.empty();
+        this.transactions = transactions;
+        this.clock = clock;
+        this.open = new OpenTasks(transactions, ledger, gate, new TaskReader(layouts));
+        this.marks = new PersonMarks(transactions, keys, layouts);
+        this.offers = new Offers(layouts);
+        this.moves = new Moves(tasks, duties);
+        this.filters = new SavedFilters(transactions, keys, clock);
+    }
+
+    /** For the leader's rounds: reads ahead for a second at most, so that no clerk has to wait for it. */
+    public void prepare() {
+        long end = System.nanoTime() + PREPARING_NANOS;
+        while (open.prepare()) {
+            if (System.nanoTime() - end > 0) {
+                return;
+            }
+        }
+        open.current(Piles::all).stream()
+                .flatMap(pile -> pile.tasks().stream())
+                .filter(task -> task.marks == null)
+                .takeWhile(task -> System.nanoTime() - end < 0)
+                .forEach(marks::of);
+    }
+
+    @Override
+    public Page page(Actor actor, Filter filter, Sort sort, int offset, int limit) {
+        return sight(actor, Piles::all).page(filter, sort, Math.max(offset, 0), Math.max(limit, 0));
+    }
+
+    @Override
+    public List<Integer> counts(Actor actor, List<Filter> wanted) {
+        return wanted.stream().map(sight(actor, Piles::all)::count).toList();
+    }
+
+    @Override
+    public Set<String> ids(Actor actor, Filter filter) {
+        return sight(actor, Piles::all).ids(filter);
+    }
+
+    @Override
+    public List<Row> rows(Actor actor, Set<String> taskIds) {
+        return sight(actor, piles -> piles.of(taskIds))
+                .page(Filter.of(Whose.GROUPS), Sort.URGENCY, 0, taskIds.size())
+                .rows();
+    }
+
+    @Override
+    public Choices choices(Actor actor) {
+        return offers.of(actor, sight(actor, Piles::all).piles());
+    }
+
+    private Sight sight(Actor actor, Function<Piles, List<Pile>> part) {
+        List<Pile> piles = open.current(part);
+        Instant now = clock.instant();
+        Standing standing = transactions.run(connection -> Standing.of(connection, actor, now));
+        return new Sight(new Reach(standing).of(piles), marks, now);
+    }
+
+    @Override
+    public void move(Actor actor, Move move) {
+        moves.make(actor, move);
+    }
+
+    @Override
+    public List<Saved> saved(Actor actor) {
+        return filters.of(actor);
+    }
+
+    @Override
+    public void save(Actor actor, String name, String group, Filter filter, Sort sort) {
+        filters.save(actor, group, new SavedFilters.Content(name.strip(), filter, sort));
+    }
+
+    @Override
+    public void discard(Actor actor, String savedId) {
+        filters.discard(actor, savedId);
+    }
+
+    @Override
+    public boolean opensNext(Actor actor) {
+        return filters.opensNext(actor);
+    }
+
+    @Override
+    public void openNext(Actor actor, boolean wanted) {
+        filters.openNext(actor, wanted);
+    }
+}

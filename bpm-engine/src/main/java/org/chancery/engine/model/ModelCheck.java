@@ -38,6 +38,7 @@ public final class ModelCheck {
             new RetentionRule(),
             new TargetRule(),
             new JurisdictionRule(),
+            new InboxColumnRule(),
             new MessageRule(),
             new DecisionResultRule());
 

@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.PublicFacts;
 import org.w3c.dom.Element;
 
@@ -25,6 +29,7 @@ import org.w3c.dom.Element;
  * @param retentionDays for how many days after its end a case's personal data have to be kept; empty if the model does
  *     not say
  * @param jurisdiction key of the start form's field that decides in which shard a case is filed
+ * @param inboxColumns keys of the fields that inboxes show beside its tasks, and filter and sort by
  */
 public record ProcessFile(
         Optional<String> startForm,
@@ -37,6 +42,7 @@ public record ProcessFile(
         Set<String> errors,
         Optional<Integer> retentionDays,
         Optional<String> jurisdiction,
+        List<String> inboxColumns,
         Messaging messaging) {
 
     /** Extension property of an external task: names of the variables its worker may set, as in {@code publicFacts}. */
@@ -50,6 +56,9 @@ public record ProcessFile(
 
     /** Extension property of the process, see {@link #jurisdiction}. */
     static final String JURISDICTION = "jurisdiction";
+
+    /** Extension property of the process, see {@link #inboxColumns}. */
+    static final String INBOX_COLUMNS = "inboxColumns";
 
     private static final int MOST_DAYS = 36_525;
 
@@ -104,12 +113,28 @@ public record ProcessFile(
                 errors,
                 retention,
                 Bpmn.property(process, JURISDICTION),
+                Bpmn.property(process, INBOX_COLUMNS).stream()
+                        .flatMap(keys -> Arrays.stream(keys.split("[,\\s]+")))
+                        .filter(key -> !key.isEmpty())
+                        .distinct()
+                        .toList(),
                 Messaging.of(file, process));
     }
 
     /** The code of the jurisdiction for which a start form is filled in; empty text if there is none. */
     public String jurisdictionOf(Map<String, Object> form) {
         return jurisdiction.map(form::get).map(Object::toString).orElse("");
+    }
+
+    /** The field that a column may show: one public value that the start form takes in, or that is a task's result. */
+    public Optional<FormField> column(String key, Function<String, Optional<FormSchema>> forms) {
+        Function<String, Stream<FormField>> field = form -> forms.apply(form).flatMap(schema -> schema.field(key)).stream();
+        return Stream.concat(
+                        startForm.stream().flatMap(field),
+                        taskForms.values().stream().flatMap(field).filter(FormField::result))
+                .filter(found -> !found.personal())
+                .filter(found -> found.kind() != FormField.Kind.LIST && found.kind() != FormField.Kind.CHOICES)
+                .findFirst();
     }
 
     /** A whole number of days up to a century; empty if it is none. */

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Duties.Cover;
@@ -70,23 +71,40 @@ public record Standing(Actor actor, Seat own, List<Seat> lent) {
 
     /** The seats in which they could do a task: its holder's first, then their own. None in a case of their own. */
     public List<Seat> seatsFor(Duty duty, Optional<CaseFile> file) {
+        return seatsFor(duty, file.map(CaseFile::applicant), seat -> covers(seat, file));
+    }
+
+    /**
+     * The same for whoever knows the case without its file; it needs no transaction.
+     *
+     * @param covers whether the case is among a seat's services and jurisdictions
+     */
+    public List<Seat> seatsFor(Duty duty, Optional<String> applicant, Predicate<Seat> covers) {
         if (duty.groups().isEmpty()) {
-            return duty.fallsTo(actor, file.map(CaseFile::applicant)) ? List.of(own) : List.of();
+            return duty.fallsTo(actor, applicant) ? List.of(own) : List.of();
         }
-        if (isApplicant(actor.personId(), file)) {
+        if (applicant.equals(Optional.of(actor.personId()))) {
             return List.of();
         }
         return seats().stream()
-                .filter(seat -> reaches(seat, duty, file))
+                .filter(seat -> reaches(seat, duty, applicant, covers))
                 .sorted(Comparator.comparing(seat -> !duty.holder().equals(Optional.of(seat.personId()))))
                 .toList();
     }
 
     static boolean reaches(Seat seat, Duty duty, Optional<CaseFile> file) {
+        return reaches(seat, duty, file.map(CaseFile::applicant), any -> covers(any, file));
+    }
+
+    private static boolean reaches(Seat seat, Duty duty, Optional<String> applicant, Predicate<Seat> covers) {
         return !Collections.disjoint(seat.groups(), duty.groups())
-                && !isApplicant(seat.personId(), file)
-                && file.map(found -> seat.covers(found, new CaseTable(DutySession.connection())))
-                        .orElse(seat.services().isEmpty());
+                && !applicant.equals(Optional.of(seat.personId()))
+                && covers.test(seat);
+    }
+
+    private static boolean covers(Seat seat, Optional<CaseFile> file) {
+        return file.map(found -> seat.covers(found, new CaseTable(DutySession.connection())))
+                .orElse(seat.services().isEmpty());
     }
 
     static boolean isApplicant(String personId, Optional<CaseFile> file) {

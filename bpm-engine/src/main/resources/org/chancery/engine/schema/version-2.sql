@@ -1,6 +1,21 @@
 -- The workplace. Times are milliseconds since 1970 in UTC.
 
 -- Inboxes
+create table CH_FILTER (
+    ID_ varchar(64) not null,
+    OWNER_ varchar(64) not null,
+    GROUP_ varchar(255) not null,
+    SEALED_ bytea not null,
+    primary key (ID_)
+);
+create index CH_FILTER_OWNER on CH_FILTER (OWNER_);
+create index CH_FILTER_GROUP on CH_FILTER (GROUP_);
+
+create table CH_INBOX_OPTION (
+    PERSON_ID_ varchar(64) not null,
+    OPTION_ varchar(32) not null,
+    primary key (PERSON_ID_, OPTION_)
+);
 
 
 -- Papers

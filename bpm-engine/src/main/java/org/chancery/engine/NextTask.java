@@ -1,0 +1,59 @@
+package org.chancery.engine;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.Inboxes.Filter;
+import org.chancery.engine.Inboxes.Move;
+import org.chancery.engine.Inboxes.Next;
+import org.chancery.engine.Inboxes.Row;
+import org.chancery.engine.Inboxes.Sort;
+import org.chancery.engine.Inboxes.Urgency;
+import org.chancery.engine.Inboxes.Whose;
+
+/** {@link Inboxes#next}. It takes no lock: the claim decides, and whoever loses one goes on to the next task. */
+final class NextTask {
+
+    private static final int AT_ONCE = 50;
+
+    private NextTask() {}
+
+    static Optional<Next> take(Inboxes inboxes, Actor actor, Filter filter, String except) {
+        Filter takeable = filter.whose() == Whose.GROUPS ? filter.listing(Whose.TO_DO, filter.urgency()) : filter;
+        Set<String> seen = new HashSet<>(Set.of(except));
+        int passed = 0;
+        while (true) {
+            // From the top each time: the list has moved meanwhile.
+            List<Row> rows = inboxes.page(actor, takeable, Sort.URGENCY, 0, seen.size() + AT_ONCE).rows().stream()
+                    .filter(row -> row.urgency() != Urgency.SUSPENDED)
+                    .filter(row -> !seen.contains(row.task().id()))
+                    .toList();
+            if (rows.isEmpty()) {
+                return Optional.empty();
+            }
+            for (Row row : rows) {
+                seen.add(row.task().id());
+                String holder = row.task().assignee().orElse("");
+                boolean held = !holder.isEmpty(); // no list of these has a colleague's task
+                String taker = row.standsFor().orElse(actor.personId());
+                if (held || claimed(inboxes, actor, new Move(row.task().id(), "", taker))) {
+                    return Optional.of(new Next(row, held, passed));
+                }
+                passed++;
+            }
+        }
+    }
+
+    private static boolean claimed(Inboxes inboxes, Actor actor, Move move) {
+        try {
+            inboxes.move(actor, move);
+            return true;
+        } catch (AlreadyDone | NotPermitted | NotFound anothers) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package org.chancery.engine.inbox;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.gate.Gate;
+import org.chancery.engine.gate.HeldLeaves;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+
+/**
+ * Keeps a node's open tasks in memory, as its database has them. They are read once; from then on, whoever asks first
+ * reads again those that the records since have touched. So it writes nothing, holds nothing that a quorum has not
+ * committed (I1), and works alike on a leader and a standby. Thread-safe.
+ */
+final class OpenTasks {
+
+    private static final int AT_ONCE = 512;
+
+    /** Beyond so many records it is quicker to read all tasks again. */
+    private static final long FAR_BEHIND = 100_000;
+
+    private final Transactions transactions;
+    private final Ledger ledger;
+    private final Optional<Gate> gate;
+    private final TaskReader reader;
+    private final Piles piles = new Piles();
+    private final AtomicBoolean doubted = new AtomicBoolean(true);
+
+    /** Taken before a connection is: whoever waits here holds none. */
+    private final ReentrantLock following = new ReentrantLock(true);
+
+    private HeldLeaves seen = new HeldLeaves();
+
+    /** The last id of those that the first reading has got to; empty once it is through. */
+    private Optional<String> readUpTo = Optional.empty();
+
+    /** @param gate without one there are no records to follow, and all is read each time */
+    OpenTasks(Transactions transactions, Ledger ledger, Optional<Gate> gate, TaskReader reader) {
+        this.transactions = transactions;
+        this.ledger = ledger;
+        this.gate = gate;
+        this.reader = reader;
+        gate.ifPresent(gated -> gated.onForget(() -> doubted.set(true)));
+    }
+
+    /** @param part what is wanted of them, as they are after all that was committed here before this call */
+    <T> T current(Function<Piles, T> part) {
+        following.lock();
+        try {
+            follow();
+            while (readUpTo.isPresent()) {
+                readOn();
+            }
+            return part.apply(piles);
+        } finally {
+            following.unlock();
+        }
+    }
+
+    /**
+     * Does a little of what the next one who asks would have to wait for.
+     *
+     * @return whether more is left
+     */
+    boolean prepare() {
+        following.lock();
+        try {
+            follow();
+            if (readUpTo.isPresent()) {
+                readOn();
+            }
+            return readUpTo.isPresent();
+        } finally {
+            following.unlock();
+        }
+    }
+
+    /** What is held is noted before any row is read: a change in between is read again the next time. */
+    private void follow() {
+        boolean anew = doubted.getAndSet(false);
+        HeldLeaves now = gate.map(gated -> gated.held().copy()).orElse(seen);
+        boolean wentBack = now.below() < seen.below();
+        if (anew || gate.isEmpty() || wentBack || now.below() - seen.below() > FAR_BEHIND) {
+            piles.clear();
+            readUpTo = Optional.of("");
+        } else {
+            readAgain(now);
+        }
+        seen = now;
+    }
+
+    private void readAgain(HeldLeaves now) {
+        Touched touched = new Touched();
+        boolean any = false;
+        for (long index = seen.below(); index < now.top(); index++) {
+            if (now.has(index) && !seen.has(index)) {
+                open(ledger.leaf(index)).ifPresent(touched::add);
+                any = true;
+            }
+        }
+        if (any) {
+            transactions.run(connection -> read(connection, List.copyOf(touched.taskIds(connection, piles))));
+        }
+    }
+
+    private Optional<PrivatePart> open(Leaf leaf) {
+        return gate.filter(gated -> leaf.privatePart().length > 0)
+                .map(gated -> PrivatePart.decode(ledger.cipher().open(leaf.id(), leaf.privatePart()), gated.schema()));
+    }
+
+    private void readOn() {
+        List<String> ids = transactions.run(connection -> read(
+                connection,
+                Sql.ask(
+                        connection,
+                        "select ID_ from ACT_RU_TASK where ID_ > ? order by ID_ fetch next " + AT_ONCE + " rows only",
+                        row -> row.getString(1),
+                        readUpTo.orElseThrow())));
+        readUpTo = ids.size() < AT_ONCE ? Optional.empty() : Optional.of(ids.getLast());
+    }
+
+    private List<String> read(Connection connection, List<String> ids) {
+        piles.replace(ids, reader.read(connection, ids));
+        return ids;
+    }
+}

@@ -1,0 +1,57 @@
+package org.chancery.engine.inbox;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.chancery.engine.casefile.Seat;
+import org.chancery.engine.inbox.OpenTask.Kind;
+import org.chancery.engine.inbox.Piles.Pile;
+import org.chancery.engine.inbox.Sight.Seen;
+import org.chancery.engine.task.Standing;
+
+/**
+ * Which open tasks fall to somebody. {@link Standing} says so, as it does to the guards; here it is asked once for a whole
+ * pile, and again only for a task whose applicant is this person or one they stand in for.
+ */
+record Reach(Standing standing) {
+
+    List<Seen> of(List<Pile> piles) {
+        Set<String> persons = standing.seats().stream().map(Seat::personId).collect(Collectors.toSet());
+        Predicate<OpenTask> concerns = open -> persons.contains(open.applicant.orElse(""));
+        List<Seen> seen = new ArrayList<>();
+        for (Pile pile : piles) {
+            Kind kind = pile.kind();
+            Optional<Seat> ofOthers = seat(kind, Optional.empty());
+            // Who filed a case can only keep a department's task from somebody; it never gives them one.
+            if (ofOthers.isEmpty() && !kind.duty().groups().isEmpty()) {
+                continue;
+            }
+            if (pile.tasks().stream().noneMatch(concerns)) {
+                ofOthers.ifPresent(seat -> seen.add(seen(kind, pile.tasks(), seat)));
+                continue;
+            }
+            Map<Boolean, List<OpenTask>> apart = pile.tasks().stream().collect(Collectors.partitioningBy(concerns));
+            ofOthers.ifPresent(seat -> seen.add(seen(kind, apart.get(false), seat)));
+            for (OpenTask open : apart.get(true)) {
+                seat(kind, open.applicant).ifPresent(seat -> seen.add(seen(kind, List.of(open), seat)));
+            }
+        }
+        seen.removeIf(pile -> pile.tasks().isEmpty());
+        return seen;
+    }
+
+    private Optional<Seat> seat(Kind kind, Optional<String> applicant) {
+        return standing.seatsFor(kind.duty(), applicant, seat -> seat.covers(kind.service(), kind::filedFor)).stream()
+                .findFirst();
+    }
+
+    private Seen seen(Kind kind, List<OpenTask> tasks, Seat seat) {
+        Optional<String> whose = Optional.of(seat.personId());
+        boolean mine = kind.duty().holder().equals(whose) || kind.duty().isHeldBy(standing.actor());
+        return new Seen(kind, tasks, mine, whose.filter(person -> !person.equals(standing.actor().personId())));
+    }
+}

@@ -1,0 +1,201 @@
+package org.chancery.engine.inbox;
+
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.Inboxes.Value;
+import org.chancery.engine.Tasks;
+import org.chancery.engine.casefile.OpenDuties;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.identity.Duty;
+import org.chancery.engine.inbox.OpenTask.Kind;
+import org.chancery.engine.inbox.OpenTask.Times;
+import org.chancery.engine.inbox.Piles.Pile;
+
+/** Reads open tasks by their ids, each with what its case adds. Every row is reached by an index. */
+final class TaskReader {
+
+    /** H2 holds each row it finds against the whole list again. */
+    private static final int AT_ONCE = 32;
+
+    private static final int SUSPENDED = 2;
+
+    private static final String TASKS = """
+            select t.ID_, t.NAME_, t.PROC_DEF_ID_, t.TASK_DEF_KEY_, t.ASSIGNEE_, t.CREATE_TIME_, t.DUE_DATE_,
+              t.SUSPENSION_STATE_, t.PROC_INST_ID_, c.ROOT_ID_, c.NUMBER_, c.SERVICE_, c.DEFINITION_ID_, c.TITLE_,
+              c.APPLICANT_, c.JURISDICTION_, c.PROMISED_AT_, c.AT_RISK_AT_, c.PAUSED_AT_
+            from ACT_RU_TASK t left join ACT_RU_EXECUTION e on e.ID_ = t.PROC_INST_ID_
+              left join CH_CASE c on c.ROOT_ID_ = e.ROOT_PROC_INST_ID_
+            where t.PROC_DEF_ID_ is not null and t.ID_ in\s""";
+
+    /** @param root empty text, like {@code caseDefinition}, if the task belongs to no case */
+    private record Found(
+            Tasks.Task task,
+            String instance,
+            String root,
+            String caseDefinition,
+            Optional<String> applicant,
+            Optional<String> filedFor,
+            Times times) {}
+
+    private record Variable(String scope, String name, Optional<String> text) {}
+
+    private final Layouts layouts;
+
+    TaskReader(Layouts layouts) {
+        this.layouts = layouts;
+    }
+
+    /** Those that are open, each as a pile of its own. */
+    List<Pile> read(Connection connection, List<String> ids) {
+        List<Pile> piles = new ArrayList<>();
+        for (int from = 0; from < ids.size(); from += AT_ONCE) {
+            List<String> some = ids.subList(from, Math.min(ids.size(), from + AT_ONCE));
+            List<Found> found = Sql.ask(connection, TASKS + marks(some), TaskReader::found, some.toArray());
+            Map<String, Optional<String>> holders = new HashMap<>();
+            found.forEach(one -> holders.put(one.task().id(), one.task().assignee()));
+            Map<String, Duty> duties = new OpenDuties(connection).of(holders);
+            Map<String, Map<String, String>> variables = variables(connection, found);
+            found.forEach(one -> piles.add(pile(one, duties.get(one.task().id()), variables)));
+        }
+        return piles;
+    }
+
+    private static Found found(ResultSet row) throws SQLException {
+        Optional<Instant> own = Optional.ofNullable(row.getTimestamp("DUE_DATE_")).map(Timestamp::toInstant);
+        Optional<Instant> promised = Sql.instant(row, "PROMISED_AT_");
+        String element = shared(row, "TASK_DEF_KEY_");
+        return new Found(
+                new Tasks.Task(
+                        row.getString("ID_"),
+                        row.getString("NAME_") == null ? element : shared(row, "NAME_"),
+                        shared(row, "PROC_DEF_ID_"),
+                        element,
+                        text(row, "NUMBER_"),
+                        shared(row, "SERVICE_"),
+                        text(row, "TITLE_"),
+                        "",
+                        Optional.ofNullable(row.getString("ASSIGNEE_")).map(String::intern),
+                        row.getTimestamp("CREATE_TIME_").toInstant(),
+                        own),
+                text(row, "PROC_INST_ID_"),
+                text(row, "ROOT_ID_"),
+                text(row, "DEFINITION_ID_"),
+                Optional.ofNullable(row.getString("APPLICANT_")),
+                Optional.ofNullable(row.getString("JURISDICTION_")),
+                new Times(
+                        own.or(() -> promised),
+                        Sql.instant(row, "AT_RISK_AT_"),
+                        Sql.instant(row, "PAUSED_AT_").isPresent(),
+                        row.getInt("SUSPENSION_STATE_") == SUSPENDED));
+    }
+
+    private static String text(ResultSet row, String column) throws SQLException {
+        return Objects.requireNonNullElse(row.getString(column), "");
+    }
+
+    /** One copy of what thousands of tasks say alike. */
+    private static String shared(ResultSet row, String column) throws SQLException {
+        return text(row, column).intern();
+    }
+
+    /** By process instance and name, of those that a column shows or a search reads. */
+    private Map<String, Map<String, String>> variables(Connection connection, List<Found> found) {
+        Set<String> scopes = new HashSet<>();
+        Set<String> names = new HashSet<>();
+        for (Found one : found) {
+            scopes.addAll(List.of(one.instance(), one.root()));
+            names.addAll(layouts.texts(one.task(), false));
+            layouts.columns(one.caseDefinition()).forEach(column -> names.add(column.key()));
+            layouts.jurisdiction(one.caseDefinition()).ifPresent(names::add);
+        }
+        Map<String, Map<String, String>> variables = new HashMap<>();
+        if (!names.isEmpty()) {
+            Sql.ask(
+                            connection,
+                            "select VAR_SCOPE_, NAME_, TYPE_, TEXT_, LONG_, DOUBLE_ from ACT_RU_VARIABLE"
+                                    + " where VAR_SCOPE_ in " + marks(scopes) + " and NAME_ in " + marks(names),
+                            row -> new Variable(row.getString(1), row.getString(2), value(row)),
+                            Stream.concat(scopes.stream(), names.stream()).toArray())
+                    .forEach(variable -> variable.text().ifPresent(text -> variables
+                            .computeIfAbsent(variable.scope(), scope -> new HashMap<>())
+                            .put(variable.name(), text)));
+        }
+        return variables;
+    }
+
+    private static Optional<String> value(ResultSet row) throws SQLException {
+        return switch (row.getString("TYPE_")) {
+            case "string" -> Optional.ofNullable(row.getString("TEXT_")).filter(text -> !text.isEmpty());
+            case "short", "integer", "long" -> Optional.ofNullable(row.getString("LONG_"));
+            case "boolean" -> Optional.ofNullable(row.getString("LONG_")).map(one -> String.valueOf(one.equals("1")));
+            case "double" ->
+                Optional.of(row.getDouble("DOUBLE_"))
+                        .filter(Double::isFinite)
+                        .map(number -> BigDecimal.valueOf(number).stripTrailingZeros().toPlainString());
+            default -> Optional.empty();
+        };
+    }
+
+    private Pile pile(Found found, Duty duty, Map<String, Map<String, String>> variables) {
+        Tasks.Task task = offered(found.task(), duty.group().intern());
+        Map<String, String> ofCase = variables.getOrDefault(found.root(), Map.of());
+        Map<String, String> ofTask = variables.getOrDefault(found.instance(), Map.of());
+        Map<String, Value> values = new HashMap<>();
+        for (FormField column : layouts.columns(found.caseDefinition())) {
+            Optional.ofNullable(ofCase.get(column.key()))
+                    .ifPresent(text -> values.put(column.key(), Value.of(text.intern())));
+        }
+        String texts = Stream.concat(
+                        Stream.of(task.caseNumber(), task.title()),
+                        layouts.texts(task, false).stream().map(ofTask::get).filter(Objects::nonNull))
+                .map(Search::plain)
+                .distinct()
+                .collect(Collectors.joining("\n"));
+        String jurisdiction = found.filedFor()
+                .or(() -> layouts.jurisdiction(found.caseDefinition()).map(ofCase::get))
+                .orElse("");
+        // The case's clock stands still for the office, not for the applicant whom it waits for.
+        Times times = duty.groups().isEmpty()
+                ? new Times(task.due(), Optional.empty(), false, found.times().suspended())
+                : found.times();
+        return new Pile(
+                new Kind(duty, task.service(), found.caseDefinition(), task.element(), found.filedFor(), jurisdiction),
+                List.of(new OpenTask(task, found.applicant(), times, Map.copyOf(values), texts)));
+    }
+
+    private static Tasks.Task offered(Tasks.Task task, String group) {
+        return new Tasks.Task(
+                task.id(),
+                task.name(),
+                task.definitionId(),
+                task.element(),
+                task.caseNumber(),
+                task.service(),
+                task.title(),
+                group,
+                task.assignee(),
+                task.created(),
+                task.due());
+    }
+
+    private static String marks(Collection<String> values) {
+        return "(" + String.join(", ", Collections.nCopies(values.size(), "?")) + ")";
+    }
+}
