@@ -31,6 +31,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/case.css")
 @StyleSheet("console/pages.css")
 @StyleSheet("console/notices.css")
+@StyleSheet("console/inbox.css")
 public class Application implements AppShellConfigurator {
 
     private static final long serialVersionUID = 1;

@@ -58,7 +58,7 @@ class CaseStanding extends Div {
             RouterLink link = new RouterLink(
                     getTranslation("case.todo", texts.element(task.definitionId(), task.element(), task.name(), locale)),
                     InboxView.class);
-            link.setQueryParameters(InboxView.address(InboxView.Filter.ALL, task.id()));
+            link.setQueryParameters(InboxView.address(task.id()));
             link.addClassNames("action", "primary");
             add(link);
         }

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param texts texts of the model: {@code option.<key>.<value>} and {@code field.<key>}
  * @param words texts of the console by key
  */
-record FieldValues(Map<String, String> texts, Function<String, String> words) {
+public record FieldValues(Map<String, String> texts, Function<String, String> words) {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
     /** An amount of money has two decimals; a number without is as often a code of somebody or something. */
@@ -60,7 +60,8 @@ record FieldValues(Map<String, String> texts, Function<String, String> words) {
         }
     }
 
-    private String said(String field, String value) {
+    /** One value that is no list. */
+    public String said(String field, String value) {
         String label = texts.get("option." + field + "." + value);
         if (label != null) {
             return label;

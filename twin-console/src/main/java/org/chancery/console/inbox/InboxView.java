@@ -1,220 +1,286 @@
 package org.chancery.console.inbox;
 
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
-import com.vaadin.flow.component.html.ListItem;
-import com.vaadin.flow.component.html.Nav;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.Location;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
+import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.OfficeTime;
+import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Screen;
 import org.chancery.console.shell.ShardsLeftOut;
+import org.chancery.console.shell.Texts;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Bulk;
+import org.chancery.engine.Duties;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Inboxes;
+import org.chancery.engine.Inboxes.Choices;
+import org.chancery.engine.Inboxes.Next;
 import org.chancery.engine.Shards;
-import org.chancery.engine.Tasks;
 
-/** Open work on the left, the chosen task on the right. The address holds the filter and the task. */
+/** Open work, and beside it the chosen task. The address holds filter, order, page, selection and task. */
 @Route("inbox")
-@RolesAllowed({"CLERK", "APPLICANT"})
+@RolesAllowed({"CLERK", "SUPERVISOR", "APPLICANT"})
 public class InboxView extends Screen implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
 
-    /** Which of the open tasks are listed. */
-    public enum Filter {
-        ALL,
-        MINE,
-        UNASSIGNED
-    }
-
     private final transient Engine engine;
-    private final transient ModelTexts texts;
-    private final transient OfficeTime time;
-    private final transient Clock clock;
+    private final transient Inboxes inboxes;
     private final transient TaskPanels panels;
-    private final Div list = new Div();
+    private final transient Refusals refusals;
+    private final transient InboxWords words;
+    private final boolean staff = isStaff();
+    private final InboxTools tools;
+    private final TaskList list;
+    private final Div said = new Div();
     private final Div detail = new Div();
-    private final Paragraph hint = new Paragraph(t("inbox.choose"));
-    private final boolean clerk = SignedIn.actor().is(Role.CLERK);
-    private Filter filter = Filter.ALL;
-    private String chosen = "";
+    private final RouterLink back;
+    private transient InboxAddress address = InboxAddress.PLAIN;
+    private transient Choices choices;
 
     public InboxView(
             Engine engine,
             Shards shards,
-            ModelTexts texts,
+            Texts texts,
+            ModelTexts models,
             OfficeTime time,
+            People people,
             Clock clock,
+            Refusals refusals,
             TaskPanels panels,
             LiveChanges live) {
         super(title());
         this.engine = engine;
-        this.texts = texts;
-        this.time = time;
-        this.clock = clock;
+        this.inboxes = engine.workplace().inboxes();
         this.panels = panels;
-        addClassNames("wide", "inbox");
-        hint.addClassName("hint");
-        list.addClassName("inbox-list");
-        detail.addClassName("inbox-detail");
-        Div both = new Div(list, detail);
+        this.refusals = refusals;
+        this.words = new InboxWords(texts, models, time, people, clock, getLocale());
+        tools = new InboxTools(inboxes, words, refusals, this::go);
+        tools.setVisible(staff);
+        list = new TaskList(inboxes, words, panels, staff, new OfList());
+        back = address.link(t("inbox.back"));
+        back.addClassName("back");
+        Div left = new Div(tools, list);
+        left.addClassNames("inbox-list", "dense");
+        Div right = new Div(back, detail);
+        right.addClassName("inbox-detail");
+        Div both = new Div(left, right);
         both.addClassName("master-detail");
-        add(new H1(t(title())), new ShardsLeftOut(shards, live), both);
-        live.refresh(this, this::showList);
+        said.addClassName("inbox-said");
+        addClassNames("wide", "inbox");
+        add(head(), new ShardsLeftOut(shards, live), said, both);
+        addAttachListener(attached -> attached.getUI().getPage().addJavaScript("context://console/inbox.js"));
+        live.refresh(this, new Paced(this, this::refresh));
+    }
+
+    private static boolean isStaff() {
+        return SignedIn.actor().is(Role.CLERK) || SignedIn.actor().is(Role.SUPERVISOR);
     }
 
     /** Applicants take no tasks from a pool; what is theirs is asked of them. */
     private static String title() {
-        return SignedIn.actor().is(Role.CLERK) ? "inbox.title" : "nav.asked";
+        return isStaff() ? "inbox.title" : "nav.asked";
     }
 
-    /** The address of the inbox with a filter and, if not empty, a task. */
-    public static QueryParameters address(Filter filter, String task) {
-        Map<String, String> query = new HashMap<>();
-        if (filter != Filter.ALL) {
-            query.put("show", filter.name().toLowerCase(Locale.ROOT));
+    /** The address of the inbox with this task open. */
+    public static QueryParameters address(String taskId) {
+        return InboxAddress.PLAIN.opening(taskId).query();
+    }
+
+    private Div head() {
+        Div head = new Div(new H1(t(title())));
+        head.addClassName("inbox-head");
+        if (staff) {
+            NativeButton next = new NativeButton(t("inbox.next"), click -> {
+                said.removeAll();
+                next();
+            });
+            next.addClassNames("action", "primary");
+            next.setId("inbox-next");
+            next.getElement().setAttribute("data-key", "next");
+            NativeDetails order = new NativeDetails(t("inbox.next.order"), new Paragraph(t("inbox.next.order.text")));
+            head.add(opensNext(), next, order);
         }
-        if (!task.isEmpty()) {
-            query.put("task", task);
-        }
-        return QueryParameters.simple(query);
+        return head;
+    }
+
+    private Tick opensNext() {
+        Tick[] tick = new Tick[1];
+        tick[0] = new Tick("opens-next", t("inbox.next.auto"), wanted -> {
+            said.removeAll();
+            if (!attempt(() -> inboxes.openNext(SignedIn.actor(), wanted))) {
+                tick[0].set(!wanted);
+            }
+        });
+        tick[0].set(inboxes.opensNext(SignedIn.actor()));
+        return tick[0];
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        QueryParameters query = event.getLocation().getQueryParameters();
-        filter = query.getSingleParameter("show").map(InboxView::filter).orElse(Filter.ALL);
-        chosen = query.getSingleParameter("task").orElse("");
-        showList();
+        InboxAddress asked = InboxAddress.of(event.getLocation().getQueryParameters());
+        boolean sameList = choices != null && asked.listsAs(address);
+        boolean keepsSelection = address.overflows() && asked.filter().equals(address.filter());
+        // Opening or closing a task leaves the rows where they are; asking for the same list again does not.
+        boolean stays = sameList && !(asked.task().isEmpty() && address.task().isEmpty());
+        address = keepsSelection ? asked.selecting(address.selection()) : asked;
+        said.removeAll();
+        if (!stays) {
+            listAnew();
+        }
         showTask();
     }
 
-    private static Filter filter(String name) {
-        return switch (name) {
-            case "mine" -> Filter.MINE;
-            case "unassigned" -> Filter.UNASSIGNED;
-            default -> Filter.ALL;
-        };
+    private void go(InboxAddress to) {
+        UI.getCurrent().navigate(InboxView.class, to.query());
     }
 
-    private void showList() {
-        List<Tasks.Task> open = engine.tasks().inbox(SignedIn.actor());
-        list.removeAll();
-        if (clerk) {
-            list.add(filters(open));
-        }
-        List<Tasks.Task> shown =
-                open.stream().filter(task -> fits(task, filter)).toList();
-        if (shown.isEmpty()) {
-            Div empty = new Div(new Paragraph(t(clerk ? "inbox.none." + filter : "inbox.asked.none")));
-            empty.addClassName("empty");
-            list.add(empty);
-        }
-        UnorderedList items = new UnorderedList();
-        items.addClassName("task-list");
-        shown.forEach(task -> items.add(item(task)));
-        items.setVisible(!shown.isEmpty());
-        list.add(items);
-        if (open.size() == Tasks.MOST) {
-            list.add(new Paragraph(t("inbox.more", Tasks.MOST)));
-        }
-        hint.setVisible(!shown.isEmpty());
-        getElement().getClassList().set("has-task", !chosen.isEmpty());
+    /** Changes the address where it stands: the way back is not to lead through every tick. */
+    private void become(InboxAddress now) {
+        address = now;
+        list.follow(address);
+        back.setQueryParameters(address.opening("").query());
+        getUI().ifPresent(ui -> ui.getPage().getHistory().replaceState(null, new Location("inbox", address.query())));
     }
 
-    private static boolean fits(Tasks.Task task, Filter filter) {
-        return switch (filter) {
-            case ALL -> true;
-            case MINE -> task.assignee().equals(Optional.of(SignedIn.actor().personId()));
-            case UNASSIGNED -> task.assignee().isEmpty();
-        };
-    }
-
-    private Nav filters(List<Tasks.Task> open) {
-        Nav nav = new Nav();
-        nav.addClassName("filters");
-        nav.getElement().setAttribute("aria-label", t("inbox.filters"));
-        for (Filter each : Filter.values()) {
-            long count = open.stream().filter(task -> fits(task, each)).count();
-            RouterLink link = new RouterLink(t("inbox.filter." + each, count), InboxView.class);
-            link.setQueryParameters(address(each, ""));
-            if (each == filter) {
-                link.getElement().setAttribute("aria-current", "true");
-            }
-            nav.add(link);
+    private void listAnew() {
+        choices = inboxes.choices(SignedIn.actor());
+        address = list.list(address, choices.columns());
+        if (staff) {
+            tools.show(address, choices);
         }
-        return nav;
     }
 
-    private ListItem item(Tasks.Task task) {
-        Span name = new Span(texts.element(task.definitionId(), task.element(), task.name(), getLocale()));
-        name.addClassName("task-name");
-        Span about = new Span(task.title().isEmpty() ? task.caseNumber() : task.title());
-        about.addClassName("task-about");
-        Span holder = new Span(panels.holder(task, getLocale()));
-        holder.addClassName("task-holder");
-        RouterLink link = new RouterLink();
-        link.setRoute(InboxView.class);
-        link.setQueryParameters(address(filter, task.id()));
-        link.add(name, about, due(task), holder);
-        if (task.id().equals(chosen)) {
-            link.getElement().setAttribute("aria-current", "true");
+    private void refresh() {
+        if (list.refresh()) { // the forms stay as they are: somebody may be typing
+            choices = inboxes.choices(SignedIn.actor());
+            address = list.list(address, choices.columns());
         }
-        return new ListItem(link);
-    }
-
-    /** Urgency in words; the colour only repeats them. */
-    private Span due(Tasks.Task task) {
-        Span span = new Span();
-        span.addClassName("task-due");
-        task.due().ifPresent(by -> {
-            long days = time.date(by).toEpochDay() - time.date(clock.instant()).toEpochDay();
-            boolean late = by.isBefore(clock.instant());
-            String key = late ? "due.late" : days == 0 ? "due.today" : "due.by";
-            span.setText(t(key, time.minute(by, getLocale())));
-            span.getElement().setAttribute("data-due", late ? "late" : days == 0 ? "today" : "later");
-        });
-        return span;
+        tools.refresh();
     }
 
     private void showTask() {
+        list.follow(address);
+        back.setQueryParameters(address.opening("").query());
         detail.removeAll();
-        if (chosen.isEmpty()) {
-            detail.add(hint);
-            return;
+        getElement().getClassList().set("has-task", !address.task().isEmpty());
+        if (!address.task().isEmpty()) {
+            detail.add(panels.panel(address.task(), new OfTask()));
         }
-        detail.add(panels.panel(chosen, new TaskPanel.Listener() {
-            @Override
-            public void changed() {
-                showList();
-                showTask();
-            }
+    }
 
-            @Override
-            public void finished(Notice notice) {
-                chosen = "";
-                showList();
-                detail.removeAll();
-                detail.add(notice);
-            }
-        }));
+    private void next() {
+        attempt(() -> inboxes.next(SignedIn.actor(), address.filter(), address.task())
+                .ifPresentOrElse(
+                        this::open,
+                        () -> said.add(new Notice(Notice.Kind.NOTE, t("inbox.next.none"), t("inbox.next.none.text")))));
+    }
+
+    private void open(Next next) {
+        become(address.opening(next.row().task().id()));
+        refresh();
+        showTask();
+        Notice why = new Notice(Notice.Kind.NOTE, t("inbox.next.why"), words.why(next));
+        why.setId("inbox-why");
+        detail.addComponentAsFirst(why);
+        focus(why);
+    }
+
+    /** What had the focus is gone or far away; the keyboard goes on from here. */
+    private static void focus(Component on) {
+        on.getElement().setAttribute("tabindex", "-1").callJsFunction("focus");
+    }
+
+    private boolean attempt(Runnable act) {
+        try {
+            act.run();
+            return true;
+        } catch (EngineException refusal) {
+            said.add(refusals.notice(refusal, getLocale()));
+            return false;
+        }
+    }
+
+    private final class OfTask implements TaskPanel.Listener {
+
+        @Override
+        public void changed() {
+            refresh();
+            showTask();
+        }
+
+        @Override
+        public void finished(Notice notice) {
+            become(address.opening(""));
+            showTask();
+            said.removeAll();
+            said.add(notice);
+            focus(notice);
+            attempt(() -> {
+                listAnew();
+                if (staff && inboxes.opensNext(SignedIn.actor())) {
+                    next();
+                }
+            });
+        }
+    }
+
+    private final class OfList implements TaskList.Listener {
+
+        @Override
+        public void selected(Selection selection) {
+            become(address.selecting(selection));
+        }
+
+        @Override
+        public void listAnew() {
+            InboxView.this.listAnew();
+            list.focusFirst();
+        }
+
+        @Override
+        public void bulk(Bulk.Act act) {
+            BulkDialog dialog = new BulkDialog(inboxes, words, refusals, acted -> {
+                if (acted) {
+                    become(address.selecting(Selection.NONE));
+                    listAnew();
+                }
+            });
+            said.removeAll();
+            attempt(() -> {
+                dialog.begin(act, address, choices, act == Bulk.Act.REASSIGN ? colleagues() : List.of());
+                add(dialog);
+            });
+        }
+
+        /** Whether one of them can have a certain task, its guard says. */
+        private List<String> colleagues() {
+            return engine.workplace().duties().chart(SignedIn.actor()).members().stream()
+                    .filter(member -> member.onDuty() && !Collections.disjoint(member.groups(), choices.departments()))
+                    .map(Duties.Member::personId)
+                    .sorted(Comparator.comparing(words::person))
+                    .toList();
+        }
     }
 }

@@ -96,6 +96,14 @@ public class Field extends Div {
         return input.getProperty("value", "").strip();
     }
 
+    public void set(String value) {
+        input.setProperty("value", value);
+    }
+
+    public void onChange(Runnable changed) {
+        input.addPropertyChangeListener("value", change -> changed.run());
+    }
+
     public void clear() {
         input.setProperty("value", "");
     }

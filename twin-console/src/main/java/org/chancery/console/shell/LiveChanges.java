@@ -90,7 +90,7 @@ public final class LiveChanges implements AutoCloseable {
     }
 
     /** A page whose person signed out, or whose server stops, is told nothing more. */
-    private static boolean isOpen(UI ui) {
+    public static boolean isOpen(UI ui) {
         return !ui.isClosing()
                 && ui.getSession() != null
                 && ui.getSession().getState() == VaadinSessionState.OPEN

@@ -36,7 +36,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
     static final List<Item> ITEMS = List.of(
             item("nav.apply", "apply", Group.WORK, "apply", APPLICANT),
             item("nav.mine", "cases", Group.WORK, "case", APPLICANT),
-            item("nav.inbox", "inbox", Group.WORK, "inbox", CLERK),
+            item("nav.inbox", "inbox", Group.WORK, "inbox", CLERK, SUPERVISOR),
             item("nav.asked", "inbox", Group.WORK, "inbox", APPLICANT),
             item("nav.notices", "notices", Group.WORK, "bell", APPLICANT),
             item("nav.cases", "cases", Group.WORK, "case", CLERK, SUPERVISOR, PROCESS_OPERATOR),

@@ -1,0 +1,236 @@
+package org.chancery.console.inbox;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.HtmlContainer;
+import com.vaadin.flow.component.Tag;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.UnorderedList;
+import com.vaadin.flow.dom.Element;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.chancery.console.access.SignedIn;
+import org.chancery.console.shell.Field;
+import org.chancery.console.shell.Refusals;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Bulk;
+import org.chancery.engine.Bulk.Act;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Inboxes;
+import org.chancery.engine.Inboxes.Choices;
+import org.chancery.engine.Tasks;
+
+/** One act on the selected tasks: the dry run with the exact request, its progress, what came of it, and the way back. */
+@Tag("dialog")
+class BulkDialog extends HtmlContainer {
+
+    private static final long serialVersionUID = 1;
+
+    /** Of the tasks that were refused for one reason, so many are named at once. */
+    private static final int NAMED = 200;
+
+    private static final long TELL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final transient Inboxes inboxes;
+    private final transient InboxWords words;
+    private final transient Refusals refusals;
+    private final transient Actor actor = SignedIn.actor();
+    private final H2 title = new H2();
+    private final Div ask = new Div();
+    private final Div body = new Div();
+    private final Div buttons = new Div();
+    private final AtomicBoolean stopped = new AtomicBoolean();
+    private boolean acted;
+
+    /** @param closed is told whether anything was begun */
+    BulkDialog(Inboxes inboxes, InboxWords words, Refusals refusals, Consumer<Boolean> closed) {
+        this.inboxes = inboxes;
+        this.words = words;
+        this.refusals = refusals;
+        addClassName("bulk");
+        title.setId("bulk-title");
+        getElement().setAttribute("aria-labelledby", "bulk-title");
+        body.getElement().setAttribute("role", "status");
+        buttons.addClassName("inbox-buttons");
+        add(title, ask, body, buttons);
+        addAttachListener(attached -> getElement().callJsFunction("showModal"));
+        addDetachListener(detached -> stopped.set(true));
+        getElement().addEventListener("close", close -> {
+            removeFromParent();
+            closed.accept(acted);
+        });
+    }
+
+    /** @param colleagues person ids of those to whom tasks may be handed */
+    void begin(Act act, InboxAddress address, Choices choices, List<String> colleagues) {
+        title.setText(words.t("inbox.bulk.title." + act));
+        Consumer<String> dryRun = to -> {
+            Selection selection = address.selection();
+            Bulk.Request request = new Bulk.Request(act, to, address.filter(), selection.all(), selection.tasks());
+            offer(Bulk.dryRun(inboxes, actor, request), request(request, choices), true);
+        };
+        if (act != Act.REASSIGN) {
+            dryRun.accept("");
+            return;
+        }
+        Field to = Field.choice(
+                "bulk-to", words.t("inbox.bulk.to"), words.t("inbox.bulk.to.none"), colleagues, words::person);
+        Runnable chosen = () -> {
+            if (colleagues.contains(to.value())) {
+                dryRun.accept(to.value());
+            } else {
+                show(new Paragraph(words.t(colleagues.isEmpty() ? "inbox.bulk.to.nobody" : "inbox.bulk.to.hint")));
+                buttons.add(close("inbox.bulk.cancel"));
+            }
+        };
+        to.onChange(chosen);
+        ask.add(to);
+        chosen.run();
+    }
+
+    private Paragraph request(Bulk.Request request, Choices choices) {
+        String list = String.join(" · ", words.parts(request.filter(), choices));
+        String which = !request.all()
+                ? "inbox.bulk.which.ticked"
+                : request.tasks().isEmpty() ? "inbox.bulk.which.all" : "inbox.bulk.which.except";
+        Paragraph exact = new Paragraph(words.t(
+                "inbox.bulk.request." + request.act(),
+                words.t(which, list, request.tasks().size()),
+                request.to().isEmpty() ? "" : words.person(request.to())));
+        exact.addClassName("inset");
+        return exact;
+    }
+
+    private void offer(Bulk bulk, Paragraph request, boolean undoable) {
+        String counted = words.t("inbox.bulk.dry", bulk.total(), bulk.left(), bulk.unchanged(), bulk.refused().size());
+        show(request, strong(counted), reasons(bulk), new Paragraph(words.t("inbox.bulk.dry.note")));
+        if (bulk.left() > 0) {
+            buttons.add(primary(words.t("inbox.bulk.go", bulk.left()), () -> run(bulk, undoable)));
+        }
+        buttons.add(close("inbox.bulk.cancel"));
+    }
+
+    /** On a thread of its own, which alone touches the bulk until it has ended. It stops when this dialog goes. */
+    private void run(Bulk bulk, boolean undoable) {
+        acted = true;
+        stopped.set(false);
+        ask.removeAll();
+        int all = bulk.left();
+        Element bar = new Element("progress").setAttribute("max", String.valueOf(all));
+        bar.setAttribute("value", "0").setAttribute("aria-label", words.t("inbox.bulk.progress.label"));
+        Paragraph so = new Paragraph(words.t("inbox.bulk.progress", 0, all));
+        so.getElement().setAttribute("aria-hidden", "true"); // the bar tells it, and not four times a second
+        show(so);
+        body.getElement().appendChild(bar);
+        NativeButton stop = action("bulk-stop", words.t("inbox.bulk.stop"), () -> stopped.set(true));
+        buttons.add(stop);
+        stop.focus();
+        UI ui = UI.getCurrent();
+        Consumer<Integer> progress = ui.accessLater(
+                (Integer made) -> {
+                    bar.setAttribute("value", String.valueOf(made));
+                    so.setText(words.t("inbox.bulk.progress", made, all));
+                },
+                () -> stopped.set(true));
+        Consumer<Optional<EngineException>> ended = ui.accessLater(
+                (Optional<EngineException> halt) -> result(bulk, halt, undoable), () -> {});
+        Thread.ofPlatform().daemon().name("bulk").start(() -> ended.accept(work(bulk, progress)));
+    }
+
+    private Optional<EngineException> work(Bulk bulk, Consumer<Integer> progress) {
+        long told = System.nanoTime();
+        try {
+            for (int made = 1; bulk.left() > 0 && !stopped.get(); made++) {
+                bulk.proceed();
+                if (System.nanoTime() - told > TELL_NANOS) {
+                    told = System.nanoTime();
+                    progress.accept(made);
+                }
+            }
+            return Optional.empty();
+        } catch (EngineException halt) {
+            return Optional.of(halt);
+        } catch (RuntimeException e) { // or the bar would stand still for ever
+            return Optional.of(new EngineException.Failed("a bulk act", e));
+        }
+    }
+
+    private void result(Bulk bulk, Optional<EngineException> halt, boolean undoable) {
+        Paragraph sum = strong(words.t("inbox.bulk.result", bulk.done(), bulk.refused().size(), bulk.unchanged()));
+        sum.setId("bulk-result");
+        show(sum, reasons(bulk));
+        halt.ifPresent(refusal -> body.add(refusals.notice(refusal, words.locale())));
+        if (bulk.left() > 0) {
+            body.add(new Paragraph(words.t("inbox.bulk.left", bulk.left())));
+            buttons.add(primary(words.t("inbox.bulk.resume"), () -> run(bulk, undoable)));
+        }
+        if (undoable && bulk.done() > 0) {
+            buttons.add(action("bulk-undo", words.t("inbox.bulk.undo"), () -> {
+                title.setText(words.t("inbox.bulk.undo.title"));
+                run(bulk.undo(), false);
+            }));
+        }
+        NativeButton close = close("inbox.bulk.close");
+        buttons.add(close);
+        close.focus();
+    }
+
+    /** Each reason once, with the cases that it holds for. */
+    private Div reasons(Bulk bulk) {
+        Map<String, List<Tasks.Task>> byReason = new LinkedHashMap<>();
+        bulk.refused().forEach(one -> byReason.computeIfAbsent(
+                        refusals.text(one.why(), words.locale()), reason -> new ArrayList<>())
+                .add(one.task()));
+        Div reasons = new Div();
+        reasons.addClassName("bulk-reasons");
+        byReason.forEach((reason, tasks) -> {
+            UnorderedList cases = new UnorderedList();
+            tasks.stream().limit(NAMED).forEach(task -> cases.add(new ListItem(task.caseNumber() + " " + task.title())));
+            if (tasks.size() > NAMED) {
+                cases.add(new ListItem(words.t("inbox.bulk.more", tasks.size() - NAMED)));
+            }
+            reasons.add(new NativeDetails(words.t("inbox.bulk.reason", tasks.size(), reason), cases));
+        });
+        return reasons;
+    }
+
+    private void show(Component... parts) {
+        body.removeAll();
+        buttons.removeAll();
+        body.add(parts);
+    }
+
+    private static Paragraph strong(String text) {
+        Paragraph strong = new Paragraph(text);
+        strong.addClassName("bulk-sum");
+        return strong;
+    }
+
+    private NativeButton close(String key) {
+        return action("bulk-close", words.t(key), () -> getElement().callJsFunction("close"));
+    }
+
+    private static NativeButton primary(String text, Runnable act) {
+        NativeButton button = action("bulk-go", text, act);
+        button.addClassName("primary");
+        return button;
+    }
+
+    private static NativeButton action(String id, String text, Runnable act) {
+        NativeButton button = new NativeButton(text, click -> act.run());
+        button.setId(id);
+        button.addClassName("action");
+        return button;
+    }
+}

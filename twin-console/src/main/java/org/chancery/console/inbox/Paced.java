@@ -1,0 +1,48 @@
+package org.chancery.console.inbox;
+
+import com.vaadin.flow.component.Component;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.chancery.console.shell.LiveChanges;
+
+/**
+ * Runs a screen's refresh when asked, but rests after each for many times as long as it took: forty open inboxes of
+ * 100,000 tasks must leave the node its processors. What is asked for meanwhile is done once, after the rest. To be
+ * called under the session's lock.
+ */
+final class Paced implements Runnable {
+
+    private static final int REST = 50;
+    private static final long LONGEST_REST_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Component screen;
+    private final Runnable refresh;
+    private long restsUntil = System.nanoTime();
+    private boolean waiting;
+
+    Paced(Component screen, Runnable refresh) {
+        this.screen = screen;
+        this.refresh = refresh;
+    }
+
+    @Override
+    public void run() {
+        long begun = System.nanoTime();
+        if (begun - restsUntil >= 0) {
+            refresh.run();
+            long ended = System.nanoTime();
+            restsUntil = ended + Math.min(REST * (ended - begun), LONGEST_REST_NANOS);
+        } else if (!waiting) {
+            waiting = true;
+            screen.getUI().ifPresent(ui -> CompletableFuture.delayedExecutor(restsUntil - begun, TimeUnit.NANOSECONDS)
+                    .execute(ui.accessLater(this::rested, () -> {})));
+        }
+    }
+
+    private void rested() {
+        waiting = false;
+        if (screen.getUI().filter(LiveChanges::isOpen).isPresent()) {
+            run();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+// The inbox's list is one stop for Tab, and the arrows rove in it. What the server draws anew keeps the focus.
+(() => {
+  const CONTROLS = 'a, input';
+  let focused = null;
+
+  function rove(list, row) {
+    for (const control of list.querySelectorAll(CONTROLS)) control.tabIndex = row.contains(control) ? 0 : -1;
+  }
+
+  document.addEventListener('focusin', ({ target }) => {
+    focused = target.closest('.inbox') ? target : null;
+    const row = target.closest('.task-list > li');
+    if (row) rove(row.parentElement, row);
+  });
+
+  document.addEventListener('keydown', (event) => {
+    const row = event.target.closest?.('.task-list > li');
+    if (!row || event.ctrlKey || event.altKey || event.metaKey || event.shiftKey) return;
+    const [to, control] =
+      {
+        ArrowDown: [row.nextElementSibling, event.target.localName],
+        ArrowUp: [row.previousElementSibling, event.target.localName],
+        Home: [row.parentElement.firstElementChild, event.target.localName],
+        End: [row.parentElement.lastElementChild, event.target.localName],
+        ArrowLeft: [row, 'input'],
+        ArrowRight: [row, 'a'],
+      }[event.key] ?? [];
+    if (!control) return;
+    event.preventDefault();
+    (to?.querySelector(`${control}:not(:disabled)`) ?? to?.querySelector('a'))?.focus();
+  });
+
+  function settle() {
+    const list = document.querySelector('.task-list');
+    if (list?.querySelector('a:not([tabindex])')) {
+      rove(list, list.querySelector('[aria-current]')?.closest('li') ?? list.firstElementChild);
+    }
+    if (focused?.id && !focused.isConnected && document.activeElement === document.body) {
+      const id = focused.id;
+      focused = null;
+      document.getElementById(id)?.focus({ preventScroll: true });
+    }
+  }
+
+  new MutationObserver(settle).observe(document.body, { childList: true, subtree: true });
+  settle();
+})();

@@ -1,0 +1,194 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.SelectOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.Tasks;
+import org.chancery.engine.trial.Insistence;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A morning at the registry's inbox; pictures are left in target/screens. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class InboxBrowserIT {
+
+    private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
+    private static final String SPRUCE = "乌鲁木齐云杉软件有限公司";
+    private static final String TAMARISK = "乌鲁木齐红柳软件有限公司";
+    private static final String POPLAR = "乌鲁木齐胡杨软件有限公司";
+    private static final String ASPEN = "乌鲁木齐白杨软件有限公司";
+
+    @TempDir
+    static Path data;
+
+    private static Office office;
+    private static String tamarisk;
+    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+
+    @BeforeAll
+    static void open() {
+        office = new Office(data);
+        FiledCase.file(office, FiledCase.COMPANY);
+        file(SPRUCE, Map.of("registeredCapital", "90000.00"));
+        tamarisk = file(TAMARISK, Map.of("division", "650103", "address", "红柳路1号"));
+        file(POPLAR, Map.of("division", "650103", "address", "胡杨巷1号", "registeredCapital", "20000000.00"));
+    }
+
+    private static String file(String company, Map<String, Object> otherwise) {
+        Map<String, Object> form = new HashMap<>(FiledCase.application(company));
+        form.putAll(otherwise);
+        return PATIENT.on(() ->
+                office.part(Engine.class).cases().start(FiledCase.actor(office, "founder"), "est", form, company));
+    }
+
+    @AfterAll
+    static void close() {
+        office.close();
+    }
+
+    @AfterEach
+    void nothingToMend() {
+        office.leave();
+        assertThat(gallery.findings()).isEmpty();
+        assertThat(office.complaints).isEmpty();
+    }
+
+    private static void lists(Page page, String... companies) {
+        assertThat(page.locator(".task-list .task-about")).hasText(companies);
+    }
+
+    @Test
+    @Order(1)
+    void aListIsFilteredSortedSavedAndSeenByAColleague() {
+        Page clerk = office.person("registrar");
+        lists(clerk, FiledCase.COMPANY, SPRUCE, TAMARISK, POPLAR);
+        clerk.locator("#list-UNASSIGNED").click();
+        assertThat(clerk.locator("#list-UNASSIGNED")).hasAttribute("aria-current", "true");
+        assertThat(clerk.locator("#list-UNASSIGNED")).isFocused();
+        clerk.locator("#place-650103").click();
+        lists(clerk, TAMARISK, POPLAR);
+        clerk.locator("#inbox-narrow summary").click();
+        clerk.locator("#filter-sort").selectOption("-column.registeredCapital");
+        clerk.locator("#filter-AT_LEAST-registeredCapital").fill("100,000");
+        clerk.locator("#filter-apply").click();
+        lists(clerk, POPLAR, TAMARISK);
+        clerk.locator("#inbox-keep summary").click();
+        clerk.locator("#save-name").fill("Saybag");
+        clerk.locator("#save-group").selectOption("amr");
+        Patiently.until(clerk, clerk.locator("#save-do")::click, clerk.locator(".saved a"));
+        clerk.locator(".task-list input").first().check();
+        clerk.waitForURL(url -> url.contains("ids="));
+        gallery.look(clerk, "inbox-filtered", "zh-CN");
+
+        Page colleague = office.person("registrar2");
+        assertThat(colleague.locator(".saved a .chip-count")).hasText("2");
+        colleague.locator(".saved a").click();
+        lists(colleague, POPLAR, TAMARISK);
+        colleague.navigate(clerk.url());
+        assertThat(colleague.locator(".task-list input").first()).isChecked();
+        lists(colleague, POPLAR, TAMARISK);
+
+        colleague.locator("#inbox-search").fill(" " + tamarisk.toLowerCase(Locale.ROOT).replace("-", "- "));
+        colleague.keyboard().press("Enter");
+        lists(colleague, TAMARISK);
+        assertThat(colleague.locator(".task-list input")).not().isChecked();
+    }
+
+    @Test
+    @Order(2)
+    void noRowMovesWhileTasksComeAndGo() {
+        Page clerk = office.person("registrar");
+        Locator rows = clerk.locator(".task-list a");
+        assertThat(rows.first()).hasAttribute("tabindex", "0");
+        rows.first().focus();
+        clerk.keyboard().press("ArrowDown");
+        clerk.keyboard().press("End");
+        clerk.keyboard().press("ArrowUp");
+        assertThat(rows.nth(2)).isFocused();
+        assertThat(rows.first()).hasAttribute("tabindex", "-1");
+        double top = rows.last().boundingBox().y;
+
+        file(ASPEN, Map.of());
+        FiledCase.complete(office, "registrar2", tamarisk, Map.of("registrarDecision", "grant"));
+        assertThat(clerk.locator(".task-list .gone")).containsText("已办结或已转出");
+        assertThat(clerk.locator("#inbox-news")).hasText("显示 1 项新任务");
+        lists(clerk, FiledCase.COMPANY, SPRUCE, TAMARISK, POPLAR);
+        assertThat(rows.last().boundingBox().y).isEqualTo(top);
+        assertThat(rows.nth(2)).isFocused();
+
+        clerk.locator("#inbox-news").click();
+        lists(clerk, FiledCase.COMPANY, SPRUCE, POPLAR, ASPEN);
+    }
+
+    @Test
+    @Order(3)
+    void theNextTaskSaysWhyAndOpensByItself() {
+        Page clerk = office.person("registrar");
+        clerk.locator("#opens-next").check();
+        Patiently.until(clerk, () -> clerk.keyboard().press("Control+Alt+N"), clerk.locator(".form-panel"));
+        assertThat(clerk.locator("#inbox-why")).containsText("它最先到期");
+        assertThat(clerk.locator(".task-subject")).hasText(FiledCase.COMPANY);
+        clerk.locator("chancery-form form").waitFor();
+        clerk.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screens", "inbox-next.png")));
+
+        new FormJs(clerk).tick("准予登记").sendUntil(clerk.locator(".notice-done"));
+        assertThat(clerk.locator(".task-subject")).hasText(SPRUCE);
+        assertThat(clerk.locator("#list-MINE .chip-count")).hasText("1");
+    }
+
+    @Test
+    @Order(4)
+    void aSupervisorHandsOverAllThatMatchAndUndoesIt() {
+        PATIENT.act(() -> office.part(Engine.class)
+                .workplace()
+                .duties()
+                .enrol(List.of(FiledCase.actor(office, "registrar"), FiledCase.actor(office, "registrar2"))));
+        Page chief = office.person("supervisor", "en", ColorScheme.LIGHT, 1280, 800);
+        chief.navigate("inbox?show=groups");
+        chief.locator("#pick-all").check();
+        assertThat(chief.locator(".bulk-bar label")).hasText("3 of 3 selected");
+        chief.locator(".task-list input").last().uncheck();
+        assertThat(chief.locator("#pick-all")).hasJSProperty("indeterminate", true);
+        chief.locator("#bulk-reassign").click();
+        chief.locator("#bulk-to").selectOption(new SelectOption().setLabel("Li Ming"));
+        assertThat(chief.locator(".bulk .inset"))
+                .hasText("Hand over to Li Ming: all tasks of the list ‘My groups’, except 1 unticked.");
+        assertThat(chief.locator(".bulk-sum")).hasText("Dry run of 2: 2 to change, 0 already so, 0 refused.");
+
+        Actor faster = FiledCase.actor(office, "registrar");
+        Tasks tasks = office.part(Engine.class).tasks();
+        PATIENT.act(() -> tasks.inbox(faster).stream()
+                .filter(task -> task.title().equals(POPLAR))
+                .forEach(task -> tasks.claim(faster, task.id())));
+        Locator go = chief.locator("#bulk-go");
+        Patiently.until(chief, go::click, chief.locator("#bulk-result:has-text('1 done, 1 refused')"));
+        assertThat(chief.locator(".bulk-reasons summary")).containsText("Wang Min");
+        assertThat(chief.locator(".task-list .task-holder").first()).hasText("Taken on by Li Ming");
+        gallery.look(chief, "inbox-bulk", "en");
+
+        chief.locator("#bulk-undo").click();
+        Patiently.answered(chief, go::click, chief.locator("#bulk-result:has-text('1 done, 0 refused')"));
+        chief.locator("#bulk-close").click();
+        assertThat(chief.locator(".bulk-bar label")).hasText("Select all 3 that match");
+        assertThat(chief.locator(".task-list .task-holder"))
+                .hasText(new String[] {"Taken on by Wang Min", "Taken on by Wang Min", "Not taken yet"});
+    }
+}
