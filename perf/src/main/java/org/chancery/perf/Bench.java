@@ -12,6 +12,7 @@ import org.chancery.perf.faults.SurviveBench;
 import org.chancery.perf.gate.GateBench;
 import org.chancery.perf.gate.RecordBench;
 import org.chancery.perf.history.HistoriesBench;
+import org.chancery.perf.inbox.InboxBench;
 import org.chancery.perf.ledger.LedgerBench;
 
 /** Entry point of {@code ./chancery bench NAME}. */
@@ -34,11 +35,12 @@ public final class Bench {
             case "restart" -> RestartBench.run(rest);
             case "shards" -> ShardsBench.run(rest);
             case "histories" -> HistoriesBench.run(rest);
+            case "inbox" -> InboxBench.run(rest);
             case "ledger" -> LedgerBench.run(rest);
             default -> {
                 System.err.println("There is no bench '" + name
                         + "'; there are: gate, records, faults, survive, failover, rolling, restart, cluster, shards,"
-                        + " delivery, histories, ledger");
+                        + " delivery, histories, inbox, ledger");
                 System.exit(2);
             }
         }

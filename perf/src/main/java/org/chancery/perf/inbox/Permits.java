@@ -1,0 +1,68 @@
+package org.chancery.perf.inbox;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.ServiceBundle;
+
+/** A service with one task, all of one department: 100,000 open cases of P01 would be 15 million rows. */
+final class Permits {
+
+    static final int DISTRICTS = 12;
+    static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
+
+    private static final String BPMN = """
+            <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="bench" id="d">
+              <process id="permit" name="Permit" isExecutable="true">
+                <extensionElements><camunda:properties>
+                  <camunda:property name="jurisdiction" value="district"/>
+                  <camunda:property name="inboxColumns" value="district, capital"/></camunda:properties></extensionElements>
+                <startEvent id="applied" camunda:formRef="apply" camunda:formRefBinding="deployment"/>
+                <sequenceFlow id="f1" sourceRef="applied" targetRef="check"/>
+                <userTask id="check" name="Check" camunda:candidateGroups="amr" camunda:formRef="check"
+                  camunda:formRefBinding="deployment"/>
+                <sequenceFlow id="f2" sourceRef="check" targetRef="done"/>
+                <endEvent id="done"/>
+              </process>
+            </definitions>""";
+
+    private static final String FORM = """
+            {"id":"%s","components":[
+              {"type":"textfield","key":"company","readonly":%2$s,"properties":{"privacy":"public","title":"true"}},
+              {"type":"textfield","key":"district","readonly":%2$s,"properties":{"privacy":"public"}},
+              {"type":"textfield","key":"address","readonly":%2$s,"properties":{"privacy":"public"}},
+              {"type":"textfield","key":"capital","readonly":%2$s,"properties":{"privacy":"public"}},
+              {"type":"textfield","key":"citizen","readonly":%2$s,"properties":{"subject":"citizen"}}]}""";
+
+    private Permits() {}
+
+    static ServiceBundle bundle() {
+        return new ServiceBundle(
+                "permit",
+                Map.of(
+                        "permit.bpmn", BPMN.getBytes(StandardCharsets.UTF_8),
+                        "apply.form", FORM.formatted("apply", false).getBytes(StandardCharsets.UTF_8),
+                        "check.form", FORM.formatted("check", true).getBytes(StandardCharsets.UTF_8)),
+                Map.of());
+    }
+
+    /** The public values of the case with this serial number. */
+    static Map<String, String> values(long serial) {
+        return Map.of(
+                "company", "乌鲁木齐云杉" + serial * 7919 % 1_000_003 + "软件有限公司",
+                "district", district(serial),
+                "address", "示范路" + serial % 997 + "号" + serial % 101 + "室",
+                "capital", serial * 104_729 % 9_000_000 + ".00");
+    }
+
+    static String district(long serial) {
+        return String.valueOf(650_101 + serial % DISTRICTS);
+    }
+
+    static String citizen(long serial) {
+        return "6501021990%08d".formatted(serial);
+    }
+}
