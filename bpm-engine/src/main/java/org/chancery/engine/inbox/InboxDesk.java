@@ -101,6 +101,7 @@ public final class InboxDesk implements Inboxes {
 
     private Sight sight(Actor actor, Function<Piles, List<Pile>> part) {
         List<Pile> piles = open.current(part);
+        marks.makeAhead(piles);
         Instant now = clock.instant();
         Standing standing = transactions.run(connection -> Standing.of(connection, actor, now));
         return new Sight(new Reach(standing).of(piles), marks, now);

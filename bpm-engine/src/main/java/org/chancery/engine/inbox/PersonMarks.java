@@ -11,15 +11,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.form.FormField;
+import org.chancery.engine.inbox.Piles.Pile;
 import org.chancery.ledger.PersonKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The blind index: of each personal text that a task's form shows, 24 bits of its HMAC-SHA-256 under a secret that this
@@ -28,6 +33,8 @@ import org.chancery.ledger.PersonKeys;
  */
 final class PersonMarks {
 
+    private static final Logger LOG = LoggerFactory.getLogger(PersonMarks.class);
+    private static final int MANY = 2_000;
     private static final String HMAC = "HmacSHA256";
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -35,6 +42,7 @@ final class PersonMarks {
     private final PersonKeys keys;
     private final Layouts layouts;
     private final SecretKeySpec secret;
+    private final AtomicBoolean ahead = new AtomicBoolean();
 
     PersonMarks(Transactions transactions, PersonKeys keys, Layouts layouts) {
         this.transactions = transactions;
@@ -61,6 +69,24 @@ final class PersonMarks {
             }
             return false;
         };
+    }
+
+    /**
+     * Begins to make those of very many tasks beside the work, once: a standby makes no rounds, and the first search there
+     * would wait for all of them. Returns at once.
+     */
+    void makeAhead(List<Pile> piles) {
+        if (!ahead.get()
+                && piles.stream().mapToInt(pile -> pile.tasks().size()).sum() > MANY
+                && !ahead.getAndSet(true)) {
+            Thread.ofPlatform().daemon().name("inbox-marks").start(() -> {
+                try {
+                    piles.forEach(pile -> pile.tasks().forEach(this::of));
+                } catch (EngineException e) { // the node stops, or has no keys at present
+                    LOG.debug("The next search makes the marks that are left", e);
+                }
+            });
+        }
     }
 
     /** Makes them if the task has none yet. */
