@@ -100,8 +100,11 @@ final class CaseDesk implements Cases {
 
     @Override
     public List<Step> trail(Actor actor, String caseNumber) {
-        return transactions.run(
-                connection -> seen(connection, actor, caseNumber, (file, sight) -> trail.of(connection, file, sight)));
+        return transactions.run(connection -> seen(
+                connection,
+                actor,
+                caseNumber,
+                (file, sight) -> NamedStaff.in(trail.of(connection, file, sight), connection, file)));
     }
 
     @Override

@@ -141,6 +141,7 @@ final class CaseReplay {
                 state.visit(step.visit())
                         .filter(visit -> visit.node.is(Kind.USER))
                         .ifPresent(visit -> duties.held(step, visit));
+            case "stood-in" -> duties.separation.stoodIn(step);
             case "variable" -> variables(step);
             case "decision" ->
                 scopeOf(step)

@@ -17,9 +17,12 @@ final class Duties {
     private final CaseState state;
     private final Findings findings;
 
+    final Separation separation;
+
     Duties(CaseState state, Findings findings) {
         this.state = state;
         this.findings = findings;
+        this.separation = new Separation(findings);
     }
 
     void held(Step step, Visit visit) {

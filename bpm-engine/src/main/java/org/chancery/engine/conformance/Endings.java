@@ -53,6 +53,9 @@ final class Endings {
     private void itself(Step step, Visit visit) {
         Scope scope = visit.scope;
         Node node = visit.node;
+        if (node.is(Node.Kind.USER, Node.Kind.TASK)) {
+            duties.separation.done(step, visit);
+        }
         switch (node.kind()) {
             case USER -> duties.completed(step, visit);
             case CALL -> {

@@ -155,7 +155,7 @@ final class ModelReader {
                 child(at, "multiInstanceLoopCharacteristics").map(ModelReader::repetition),
                 isSet(at, "asyncBefore") || isSet(at, "async"),
                 isSet(at, "asyncAfter"),
-                kind == Kind.USER ? duty(at) : Node.Duty.NONE,
+                kind == Kind.USER || kind == Kind.TASK ? duty(at) : Node.Duty.NONE,
                 kind == Kind.RULE ? ruling(at) : Node.Ruling.NONE,
                 attribute(at, "calledElement"),
                 binding(at, kind == Kind.CALL ? "calledElement" : "decisionRef"));
@@ -185,7 +185,11 @@ final class ModelReader {
         boolean persons = !extension(at, "candidateUsers").isEmpty()
                 || child(at, "potentialOwner").isPresent()
                 || child(at, "humanPerformer").isPresent();
-        return new Node.Duty(groups, extension(at, "assignee"), persons);
+        Set<String> separate = Dom.extensions(at, "property")
+                .filter(property -> attribute(property, "name").equals("separateFrom"))
+                .flatMap(property -> Stream.of(attribute(property, "value").split("[,\\s]+")))
+                .collect(Collectors.toUnmodifiableSet());
+        return new Node.Duty(groups, extension(at, "assignee"), persons, separate);
     }
 
     private static Node.Ruling ruling(DomElement at) {

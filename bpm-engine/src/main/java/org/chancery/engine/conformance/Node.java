@@ -99,9 +99,13 @@ record Node(
         }
     }
 
-    /** To whom a user task falls. */
-    record Duty(Set<String> groups, String assignee, boolean persons) {
-        static final Duty NONE = new Duty(Set.of(), "", false);
+    /**
+     * To whom a user task falls.
+     *
+     * @param separate ids of the steps that must be another person's; work outside may name them too
+     */
+    record Duty(Set<String> groups, String assignee, boolean persons, Set<String> separate) {
+        static final Duty NONE = new Duty(Set.of(), "", false, Set.of());
     }
 
     /** Which decision a business rule task asks, and where its answer goes: variable to FEEL over decisionResult. */

@@ -36,7 +36,7 @@ public final class Digests {
      * Key id of a person within one case: HMAC-SHA-256 of 'person', a zero byte and the person id under the case's
      * salt, 16 bytes. Two cases cannot be linked by it.
      */
-    static String personKey(byte[] salt, String personId) {
+    public static String personKey(byte[] salt, String personId) {
         return text(Arrays.copyOf(hmac(salt, "person\0" + personId), NAME_LENGTH));
     }
 

@@ -23,6 +23,10 @@
  *       {@code <camunda:outputParameter name="reason"><camunda:script scriptFormat="feel">decisionResult[1].reason}.
  *   <li>A user task has {@code camunda:candidateGroups="amr"} (one organisation code), or
  *       {@code camunda:assignee="${applicant}"} when it falls to the applicant; and a form. {@code potentialOwner} and its like are refused.
+ *   <li>The extension property {@code separateFrom} of a group's task or an external task lists such tasks of its process
+ *       that the same person must not do, in either order; naming itself, each of its instances is another person's.
+ *   <li>The extension property {@code defectsNotice} marks the task that tells an applicant what is missing, and names
+ *       the applicant's task that answers it. No such task begins again before that answer.
  *   <li>An external task's topic is the code of the organisation whose workers do it, or begins with it ({@code it-pay});
  *       so are the names of messages and signals that workers send. Extension properties of the task list the variables
  *       that its worker is given ({@code workerInputs}) and may set ({@code workerResults}); without them there are none.

@@ -44,11 +44,6 @@ public record SubstitutionTable(Connection connection) {
         return where("UNTIL_AT_ > ?", moment);
     }
 
-    /** Person ids of all who ever had a deputy. */
-    public List<String> everAbsent() {
-        return Sql.ask(connection, "select distinct ABSENT_ from CH_SUBSTITUTION", row -> row.getString(1));
-    }
-
     private List<Substitution> where(String condition, Object... values) {
         return Sql.ask(
                 connection,

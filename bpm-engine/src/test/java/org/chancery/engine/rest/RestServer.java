@@ -24,6 +24,7 @@ import org.apache.tomcat.util.descriptor.web.FilterDef;
 import org.apache.tomcat.util.descriptor.web.FilterMap;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.DutyOffice;
 import org.chancery.engine.casework.Workbench;
 import org.chancery.engine.identity.Acting;
 
@@ -48,6 +49,8 @@ final class RestServer implements AutoCloseable {
             Map.entry("auditor", Workbench.AUDITOR),
             Map.entry("worker", WORKER),
             Map.entry("rival", RIVAL),
+            Map.entry("almighty", DutyOffice.ALMIGHTY),
+            Map.entry("cashier", DutyOffice.CASHIER),
             Map.entry("tax-worker", TAX_WORKER),
             Map.entry("lent", LENT));
 

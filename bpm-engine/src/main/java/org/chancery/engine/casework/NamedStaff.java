@@ -1,0 +1,54 @@
+package org.chancery.engine.casework;
+
+import java.sql.Connection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.chancery.engine.Cases.Step;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CaseLeaves;
+import org.chancery.engine.gate.Digests;
+import org.chancery.engine.organisation.StaffTable;
+import org.chancery.engine.task.DutySession;
+
+/**
+ * A record names the second person of an act by their key in the case. Whoever may read the trail is told who of the
+ * staff that is, as they are told who acted: in the detail {@code personId}.
+ */
+final class NamedStaff {
+
+    /** Type of transition to the member that holds the key. */
+    private static final Map<String, String> NAMING = Map.of("assigned", "to", "delegated", "to", "stood-in", "for");
+
+    private NamedStaff() {}
+
+    static List<Step> in(List<Step> steps, Connection connection, CaseFile file) {
+        if (steps.stream().noneMatch(step -> NAMING.containsKey(step.transition()))) {
+            return steps;
+        }
+        byte[] salt = new CaseLeaves(connection).salt(file.rootId()).orElseThrow();
+        Map<Object, String> byKey = new HashMap<>();
+        DutySession.organisation(connection, main -> new StaffTable(main).all())
+                .forEach(member -> byKey.put(Digests.personKey(salt, member.personId()), member.personId()));
+        return steps.stream().map(step -> named(step, byKey)).toList();
+    }
+
+    private static Step named(Step step, Map<Object, String> byKey) {
+        String member = NAMING.get(step.transition());
+        String person = member == null ? null : byKey.get(step.details().get(member));
+        if (person == null) {
+            return step;
+        }
+        Map<String, Object> details = new HashMap<>(step.details());
+        details.put("personId", person);
+        return new Step(
+                step.leaf(),
+                step.at(),
+                step.transition(),
+                step.element(),
+                step.elementName(),
+                step.actor(),
+                step.organisation(),
+                details);
+    }
+}

@@ -1,0 +1,217 @@
+package org.chancery.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.chancery.engine.casework.Workbench.ADMIN;
+import static org.chancery.engine.casework.Workbench.AMR_LI;
+import static org.chancery.engine.casework.Workbench.AMR_WANG;
+import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.trial.KeysInMemory;
+import org.chancery.engine.trial.TrialDatabase;
+
+/**
+ * A gated node with services for tests of duties. Of a permit, one person checks and another approves, and who approved
+ * does not pay out. Of a survey, two visits are made side by side by two persons. A claim may be sent back for defects.
+ */
+public final class DutyOffice implements AutoCloseable {
+
+    public static final Actor CHIEF = staff("p-chief", Set.of(Role.CLERK, Role.SUPERVISOR), "amr");
+
+    /** Of the registrars' organisation, but not of their group. */
+    public static final Actor COUNTER = staff("p-counter", Set.of(Role.CLERK), "amr-counter");
+
+    /** A registrar who holds every other key as well. */
+    public static final Actor ALMIGHTY = staff("p-almighty", Set.of(Role.values()), "amr", "amr-worker");
+
+    public static final Actor CASHIER = staff("p-cashier", Set.of(Role.CLERK), "amr-worker");
+
+    static final String BPMN = """
+            <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
+              <error id="unpaidError" name="Unpaid" errorCode="unpaid"/>
+              <process id="permit" isExecutable="true">[jurisdiction=district]
+                <startEvent id="applied" APPLY/>
+                <sequenceFlow id="f1" sourceRef="applied" targetRef="check"/>
+                <userTask id="check" AMR/>
+                <sequenceFlow id="f2" sourceRef="check" targetRef="approve"/>
+                <userTask id="approve" AMR>[separateFrom=check]</userTask>
+                <sequenceFlow id="f3" sourceRef="approve" targetRef="pay"/>
+                <serviceTask id="pay" camunda:type="external" camunda:topic="amr-pay">[separateFrom=approve]</serviceTask>
+                <boundaryEvent id="unpaid" attachedToRef="pay"><errorEventDefinition errorRef="unpaidError"/>
+                  </boundaryEvent>
+                <sequenceFlow id="f4" sourceRef="unpaid" targetRef="owed"/>
+                <endEvent id="owed"/>
+                <sequenceFlow id="f5" sourceRef="pay" targetRef="paid"/>
+                <endEvent id="paid"/>
+              </process>
+              <process id="survey" isExecutable="true">
+                <startEvent id="ordered" APPLY/>
+                <sequenceFlow id="g1" sourceRef="ordered" targetRef="fork"/>
+                <parallelGateway id="fork"/>
+                <sequenceFlow id="g2" sourceRef="fork" targetRef="inside"/>
+                <sequenceFlow id="g3" sourceRef="fork" targetRef="outside"/>
+                <userTask id="inside" AMR>[separateFrom=outside]</userTask>
+                <userTask id="outside" AMR/>
+                <sequenceFlow id="g4" sourceRef="inside" targetRef="fileInside"/>
+                <sequenceFlow id="g5" sourceRef="outside" targetRef="fileOutside"/>
+                <userTask id="fileInside" AMR/>
+                <userTask id="fileOutside" AMR/>
+              </process>
+              <process id="claim" isExecutable="true">
+                <startEvent id="claimed" APPLY/>
+                <sequenceFlow id="h1" sourceRef="claimed" targetRef="both"/>
+                <parallelGateway id="both"/>
+                <sequenceFlow id="h2" sourceRef="both" targetRef="papers"/>
+                <sequenceFlow id="h3" sourceRef="both" targetRef="figures"/>
+                <userTask id="papers" AMR/>
+                <userTask id="figures" AMR/>
+                <sequenceFlow id="h4" sourceRef="papers" targetRef="tell"/>
+                <sequenceFlow id="h5" sourceRef="figures" targetRef="tell"/>
+                <sendTask id="tell" camunda:delegateExpression="${tell}">[defectsNotice=mend]</sendTask>
+                <sequenceFlow id="h6" sourceRef="tell" targetRef="mend"/>
+                <userTask id="mend" camunda:assignee="${applicant}" DECIDE/>
+              </process>
+            </definitions>""";
+
+    private static final String APPLY = """
+            {"id":"apply","components":[{"type":"textfield","key":"district","properties":{"privacy":"public"}},
+              {"type":"textfield","key":"citizen"}]}""";
+    private static final String DECIDE = """
+            {"id":"decide","components":[{"type":"textfield","key":"citizen","readonly":true}]}""";
+
+    public final InMemoryLedger ledger = new InMemoryLedger();
+    public final EngineNode node;
+    public final Tasks tasks;
+    public final Duties duties;
+
+    public DutyOffice(Path folder, Clock clock) {
+        ServiceBundle bundle = new ServiceBundle("permits", files(BPMN), Map.of("tell", context -> {}));
+        node = (EngineNode) EngineNode.start(
+                new EngineConfig("engine-1", TrialDatabase.in(folder), clock, List.of(bundle), Map.of(), false),
+                ledger,
+                new KeysInMemory());
+        tasks = node.tasks();
+        duties = node.workplace().duties();
+        duties.enrol(List.of(AMR_LI, AMR_WANG, TAX_ZHAO, CHIEF, COUNTER, ALMIGHTY, CASHIER, ADMIN, FOUNDER));
+    }
+
+    static Actor staff(String id, Set<Role> roles, String... groups) {
+        return new Actor(id, "amr", roles, Set.of(groups));
+    }
+
+    /** @param sketch {@code [name=value]} stands for an extension property */
+    static Map<String, byte[]> files(String sketch) {
+        String bpmn = sketch.replace("AMR", "camunda:candidateGroups=\"amr\" DECIDE")
+                .replace("APPLY", "camunda:formRef=\"apply\" camunda:formRefBinding=\"deployment\"")
+                .replace("DECIDE", "camunda:formRef=\"decide\" camunda:formRefBinding=\"deployment\"")
+                .replaceAll(
+                        "\\[(\\w+)=(\\w*)]",
+                        "<extensionElements><camunda:properties><camunda:property name=\"$1\" value=\"$2\"/>"
+                                + "</camunda:properties></extensionElements>");
+        return Workbench.files("permits.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+    }
+
+    public String file(String service) {
+        return file(service, "6501");
+    }
+
+    String file(String service, String district) {
+        Map<String, Object> form = Map.of("district", district, "citizen", Moving.CITIZEN);
+        return node.cases().start(FOUNDER, service, form, UUID.randomUUID().toString());
+    }
+
+    /** Id of the open task at this element. */
+    public String task(String number, String element) {
+        return node.processEngine()
+                .getTaskService()
+                .createTaskQuery()
+                .processInstanceBusinessKey(number)
+                .taskDefinitionKey(element)
+                .singleResult()
+                .getId();
+    }
+
+    String instance(String number) {
+        return node.processEngine()
+                .getRuntimeService()
+                .createProcessInstanceQuery()
+                .processInstanceBusinessKey(number)
+                .singleResult()
+                .getId();
+    }
+
+    public void complete(Actor actor, String number, String element) {
+        tasks.complete(actor, task(number, element), Map.of());
+    }
+
+    public List<String> tokens(String number) {
+        return node.cases().view(FOUNDER, number).tokens();
+    }
+
+    List<Cases.Step> steps(String number, String transition) {
+        return node.cases().trail(FOUNDER, number).stream()
+                .filter(step -> step.transition().equals(transition))
+                .toList();
+    }
+
+    /** It is refused with this code, and nothing is recorded. */
+    void refused(String code, ThrowingCallable act) {
+        long head = ledger.head().size();
+        assertThat(code(catchThrowable(act))).isEqualTo(code);
+        assertThat(ledger.head().size()).isEqualTo(head);
+    }
+
+    /** Of a refusal, however the engine has wrapped it; of invalid input, its first problem's. */
+    static String code(Throwable thrown) {
+        return switch (thrown) {
+            case null -> "";
+            case EngineException.InvalidInput input -> input.problems().getFirst().code();
+            case EngineException.Failed failed -> failed.toString();
+            case EngineException refusal -> refusal.code();
+            default -> thrown.getCause() == null ? thrown.toString() : code(thrown.getCause());
+        };
+    }
+
+    /** Begins them at one moment; what each was refused with, if anything. */
+    static List<Optional<Throwable>> race(ThrowingCallable... acts) {
+        CyclicBarrier start = new CyclicBarrier(acts.length);
+        List<CompletableFuture<Optional<Throwable>>> running = Stream.of(acts)
+                .map(act -> CompletableFuture.supplyAsync(
+                        () -> Optional.ofNullable(catchThrowable(() -> {
+                            start.await();
+                            act.call();
+                        })),
+                        Thread.ofPlatform()::start))
+                .toList();
+        return running.stream().map(CompletableFuture::join).toList();
+    }
+
+    /** The database is what the ledger says (I3), and the judge has nothing to say against any record (I5). */
+    public void isInOrder(Clock clock) {
+        LicenceNode.agrees(node);
+        assertThat(EngineNode.conformance(ledger, Locale.ENGLISH, clock).remarks())
+                .filteredOn(remark -> remark.kind() != ConformanceReport.Kind.OMISSION) // these models have no clock
+                .isEmpty();
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+}
