@@ -81,7 +81,7 @@ class Trail extends Div {
         for (Cases.Step step : together) {
             boolean told = StepWords.isPlain(step, elements);
             if (told) {
-                ListItem said = new ListItem(words.plain(step));
+                ListItem said = new ListItem(words.plain(step) + besides(step));
                 OtherSide.of(step).map(this::links).ifPresent(said::add);
                 plain.add(said);
             }
@@ -132,6 +132,15 @@ class Trail extends Div {
         then.setQueryParameters(QueryParameters.of(AT, String.valueOf(leaf)));
         then.getElement().setAttribute("aria-label", getTranslation("trail.then.of", String.valueOf(leaf)));
         return then;
+    }
+
+    /** The second person of an act: to whom a task went, or for whom a deputy acted. */
+    private String besides(Cases.Step step) {
+        if (!(step.details().get("personId") instanceof String person)) {
+            return "";
+        }
+        String name = people.name(person, getLocale()).orElseGet(() -> getTranslation(people.unnamed(person)));
+        return getTranslation(step.transition().equals("stood-in") ? "trail.for" : "trail.to", name);
     }
 
     private String who(Cases.Step step) {

@@ -104,6 +104,11 @@ public class Field extends Div {
         input.addPropertyChangeListener("value", change -> changed.run());
     }
 
+    /** The browser's own element, for its type and state. */
+    public Element control() {
+        return input;
+    }
+
     public void clear() {
         input.setProperty("value", "");
     }

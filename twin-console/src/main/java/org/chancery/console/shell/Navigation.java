@@ -44,6 +44,8 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.erasures", "erasures", Group.WORK, "erase", DATA_OFFICER),
             item("nav.figures", "figures", Group.SUPERVISION, "chart", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
             item("nav.heatmap", "heatmap", Group.SUPERVISION, "heat", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
+            item("nav.substitutions", "substitutions", Group.PERSONAL, "move", CLERK, SUPERVISOR, ADMINISTRATOR),
+            item("nav.organisation", "organisation", Group.SUPERVISION, "people", SUPERVISOR, AUDITOR, ADMINISTRATOR),
             item("nav.models", "models", Group.PROCESSES, "diagram", ANALYST, ADMINISTRATOR),
             item("nav.ledger", "ledger", Group.TRUST, "ledger", Role.values()),
             item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),

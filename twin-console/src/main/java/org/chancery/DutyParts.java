@@ -1,0 +1,37 @@
+package org.chancery;
+
+import org.chancery.console.access.Account;
+import org.chancery.console.access.Accounts;
+import org.chancery.console.access.People;
+import org.chancery.console.duties.DutyScreens;
+import org.chancery.console.duties.StaffRoll;
+import org.chancery.console.shell.Refusals;
+import org.chancery.console.shell.Texts;
+import org.chancery.engine.Engine;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.Profiles;
+
+/** What the screens of duties share, and the list of staff kept as the accounts say. */
+@Configuration(proxyBeanMethods = false)
+class DutyParts {
+
+    @Bean
+    DutyScreens dutyScreens(Engine engine, Refusals refusals, People people, Texts texts) {
+        return new DutyScreens(engine.workplace().duties(), refusals, people, texts);
+    }
+
+    /** Whoever cannot sign in is given no task. */
+    @Bean
+    StaffRoll staffRoll(Accounts accounts, Engine engine, Environment environment) {
+        boolean demo = environment.acceptsProfiles(Profiles.of("demo"));
+        return new StaffRoll(
+                        () -> accounts.all().stream()
+                                .filter(account -> demo || !account.demo())
+                                .map(Account::actor)
+                                .toList(),
+                        engine.workplace().duties()::enrol)
+                .started();
+    }
+}

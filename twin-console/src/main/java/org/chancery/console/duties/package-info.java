@@ -1,0 +1,2 @@
+/** The organisation, substitutions, and handing a task over. */
+package org.chancery.console.duties;
