@@ -8,12 +8,12 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.RouterLink;
 import java.util.Map;
-import java.util.Optional;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.form.CaseForm;
 import org.chancery.console.form.FormPanel;
 import org.chancery.console.shell.Notice;
+import org.chancery.engine.Duties;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Tasks;
 
@@ -32,6 +32,7 @@ class TaskPanel extends Div {
     private final transient TaskPanels with;
     private final transient Listener listener;
     private final Div above = new Div();
+    private transient Duties.Handling handling;
 
     TaskPanel(TaskPanels with, String taskId, Listener listener) {
         this.with = with;
@@ -47,7 +48,9 @@ class TaskPanel extends Div {
 
     private void show(Tasks.Detail detail) {
         Tasks.Task task = detail.task();
-        Div work = new Div(above, holding(task), form(detail));
+        handling = with.engine.workplace().duties().handling(SignedIn.actor(), task.id());
+        Component handover = with.duties().handover(task.id(), handling, listener::finished);
+        Div work = new Div(above, holding(task), handover, form(detail));
         work.addClassName("task-work");
         Div both = new Div(work);
         both.addClassName("task-columns");
@@ -71,14 +74,10 @@ class TaskPanel extends Div {
         return with.texts.element(task.definitionId(), task.element(), task.name(), getLocale());
     }
 
-    private static boolean isMine(Tasks.Task task) {
-        return task.assignee().equals(Optional.of(SignedIn.actor().personId()));
-    }
-
     private Component form(Tasks.Detail detail) {
         Tasks.Task task = detail.task();
         Map<String, String> texts = with.texts.of(task.definitionId(), getLocale());
-        if (!isMine(task)) {
+        if (!handling.holds()) {
             CaseForm form = new CaseForm();
             form.show(detail.form(), detail.values(), texts, true);
             return form;
@@ -100,12 +99,12 @@ class TaskPanel extends Div {
         holder.addClassName("task-holder");
         Div bar = new Div(holder);
         bar.addClassName("holding");
-        if (task.assignee().isEmpty()) {
+        if (task.assignee().isEmpty() && !handling.barred()) {
             NativeButton claim =
                     button("inbox.task.claim", () -> with.engine.tasks().claim(SignedIn.actor(), task.id()), "primary");
             claim.getElement().setAttribute("data-key", "claim");
             bar.add(claim);
-        } else if (isMine(task) && !task.group().isEmpty()) {
+        } else if (handling.holds() && !task.group().isEmpty()) {
             bar.add(button(
                     "inbox.task.release", () -> with.engine.tasks().release(SignedIn.actor(), task.id()), "plain"));
         }

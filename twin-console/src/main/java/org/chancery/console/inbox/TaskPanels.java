@@ -3,6 +3,7 @@ package org.chancery.console.inbox;
 import java.util.Locale;
 import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
+import org.chancery.console.duties.DutyScreens;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Texts;
@@ -28,6 +29,10 @@ public final class TaskPanels {
 
     TaskPanel panel(String taskId, TaskPanel.Listener listener) {
         return new TaskPanel(this, taskId, listener);
+    }
+
+    DutyScreens duties() {
+        return new DutyScreens(engine.workplace().duties(), refusals, people, words);
     }
 
     /** Who holds the task, in words. */

@@ -1,0 +1,205 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.SelectOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Duties;
+import org.chancery.engine.Engine;
+import org.chancery.engine.Tasks;
+import org.chancery.engine.trial.Insistence;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The organisation, a substitution, handing over and four eyes, as people meet them. */
+class DutiesIT {
+
+    private static final String VISIT = """
+            <userTask id="%s" name="%s" camunda:candidateGroups="amr" camunda:formRef="visit"
+              camunda:formRefBinding="deployment"><extensionElements><camunda:properties>
+              <camunda:property name="separateFrom" value="%s"/></camunda:properties></extensionElements></userTask>""";
+
+    private static final String SURVEY = """
+            <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:camunda="http://camunda.org/schema/1.0/bpmn" xmlns:dc="http://www.omg.org/spec/DD/20100524/DC"
+              xmlns:bpmndi="http://www.omg.org/spec/BPMN/20100524/DI" targetNamespace="t" id="d">
+              <process id="survey" name="Survey" isExecutable="true">
+                <startEvent id="ordered" camunda:formRef="visit" camunda:formRefBinding="deployment"/>
+                <sequenceFlow id="f1" sourceRef="ordered" targetRef="fork"/>
+                <parallelGateway id="fork"/>
+                <sequenceFlow id="f2" sourceRef="fork" targetRef="inside"/>
+                <sequenceFlow id="f3" sourceRef="fork" targetRef="outside"/>
+                %s%s
+              </process>
+              <bpmndi:BPMNDiagram id="diagram"><bpmndi:BPMNPlane id="plane" bpmnElement="survey">
+                <bpmndi:BPMNShape id="s1" bpmnElement="inside"><dc:Bounds x="0" y="0" width="100" height="80"/>
+                  </bpmndi:BPMNShape>
+                <bpmndi:BPMNShape id="s2" bpmnElement="outside"><dc:Bounds x="150" y="0" width="100" height="80"/>
+                  </bpmndi:BPMNShape>
+              </bpmndi:BPMNPlane></bpmndi:BPMNDiagram>
+            </definitions>""".formatted(VISIT.formatted("inside", "Inside", "outside"), VISIT.formatted("outside", "Outside", "inside"));
+
+    private static final String FORM = """
+            {"id":"visit","type":"default","components":[
+              {"type":"textfield","key":"note","label":"Note","properties":{"privacy":"public"}}]}""";
+
+    private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
+
+    private static Office office;
+    private static Engine engine;
+    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+
+    @BeforeAll
+    static void open(@TempDir Path data) {
+        office = new Office(data);
+        engine = office.part(Engine.class);
+        Office.awaitRecording(engine);
+        Map<String, byte[]> files = Map.of("survey.bpmn", SURVEY.getBytes(UTF_8), "visit.form", FORM.getBytes(UTF_8));
+        PATIENT.on(() -> engine.models().deploy(actor("analyst"), "survey", files));
+    }
+
+    @AfterAll
+    static void close() {
+        office.close();
+    }
+
+    @AfterEach
+    void nothingToMend() {
+        office.leave();
+        assertThat(gallery.findings()).isEmpty();
+        assertThat(office.complaints).isEmpty();
+    }
+
+    private static Actor actor(String name) {
+        return FiledCase.actor(office, name);
+    }
+
+    /** Once the accounts are enrolled, which nobody asks for. */
+    private static Page enter(String name, String language) {
+        Page page = office.person(name, language, ColorScheme.LIGHT, 1280, 800);
+        Duties duties = engine.workplace().duties();
+        page.waitForCondition(() -> !duties.chart(actor("admin")).members().isEmpty());
+        return page;
+    }
+
+    private static List<Tasks.Task> survey() {
+        String key = UUID.randomUUID().toString();
+        String number = PATIENT.on(() -> engine.cases().start(actor("founder"), "survey", Map.of(), key));
+        return engine.tasks().inbox(actor("registrar"), number);
+    }
+
+    private static Locator button(Page page, String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    private static void choose(Page page, String field, String label) {
+        page.locator(field).selectOption(new SelectOption().setLabel(label));
+    }
+
+    @Test
+    void anAdministratorConfinesAClerkToADistrict() {
+        Page page = enter("admin", "zh-CN");
+        page.navigate("organisation?of=tax");
+        button(page, "添加部门").click();
+        page.locator("#department-code").fill("Tianshan");
+        page.locator("#department-name").fill("Tianshan");
+        page.locator("#department-jurisdictions").fill("650102，650103");
+        page.keyboard().press("Enter");
+        assertThat(page.locator(".notice-problem")).isFocused();
+        assertThat(page.locator("#department-code")).hasAttribute("aria-invalid", "true");
+        page.locator("#department-code").fill("tianshan");
+        page.keyboard().press("Enter");
+        button(page, "添加岗位").click();
+        page.locator("#position-code").fill("counter");
+        page.locator("#position-name").fill("Counter");
+        page.locator("#position-jurisdictions").fill("650102");
+        page.keyboard().press("Enter");
+        assertThat(page.locator(".notice-done")).containsText("Counter");
+        button(page, "修改刘洋").click();
+        choose(page, "#member-position", "Counter");
+        gallery.look(page, "organisation", "zh-CN");
+        button(page, "保存").click();
+        assertThat(page.locator("tr:has-text('刘洋')")).containsText("650102");
+
+        Page english = enter("admin", "en");
+        english.navigate("organisation?of=tax");
+        button(english, "Change Counter").click();
+        button(english, "Remove").click();
+        assertThat(english.locator(".notice-problem")).containsText("Somebody still has this position");
+        gallery.look(english, "organisation", "en");
+    }
+
+    @Test
+    void aDeputyCompletesATaskAndTheTrailNamesBoth() {
+        Tasks.Task task = survey().getFirst();
+        Page chief = enter("supervisor", "zh-CN");
+        chief.navigate("inbox?task=" + task.id());
+        chief.locator(".handover summary").click();
+        choose(chief, "#handover-colleague", "王敏");
+        button(chief, "分派").click();
+        assertThat(chief.locator(".notice-done")).containsText("已分派给王敏");
+        chief.navigate("substitutions");
+        choose(chief, "#cover-absent", "王敏");
+        choose(chief, "#cover-deputy", "李明");
+        chief.locator("#cover-until").fill(LocalDate.now().plusDays(3).toString());
+        chief.getByLabel("Survey").check();
+        button(chief, "确认指定").click();
+        assertThat(chief.locator("tbody tr")).containsText("Survey代理中");
+        gallery.look(chief, "substitutions", "zh-CN");
+
+        Page deputy = enter("registrar2", "en");
+        deputy.navigate("inbox?task=" + task.id());
+        assertThat(deputy.locator(".handover")).containsText("You stand in for Wang Min");
+        deputy.locator(".handover summary").click();
+        deputy.locator("chancery-form form").waitFor();
+        gallery.look(deputy, "task-deputy", "en");
+        new FormJs(deputy).send();
+        deputy.locator(".notice-done").waitFor();
+        deputy.navigate("case/" + task.caseNumber());
+        assertThat(deputy.locator(".trail")).containsText("assigned to Wang Min");
+        assertThat(deputy.locator(".trail > ol > li:has-text('acted as a deputy for Wang Min')"))
+                .containsText("Li Ming");
+        deputy.navigate("substitutions");
+        button(deputy, "End now: Li Ming for Wang Min").click();
+        assertThat(deputy.locator("tbody tr")).containsText("Over");
+        gallery.look(deputy, "substitutions", "en");
+    }
+
+    @Test
+    void whoeverDidOneStepIsRefusedTheOtherAndDelegatesIt() {
+        List<Tasks.Task> both = survey();
+        both.forEach(task -> engine.tasks().claim(actor("registrar"), task.id()));
+        Page page = enter("registrar", "zh-CN");
+        page.navigate("inbox?task=" + both.getLast().id());
+        page.locator("chancery-form form").waitFor();
+        engine.tasks().complete(actor("registrar"), both.getFirst().id(), Map.of());
+        new FormJs(page).send();
+        assertThat(page.locator(".task-panel .notice-problem")).containsText("此环节须由另一人办理");
+
+        page.reload();
+        assertThat(page.locator(".handover .notice")).containsText("此环节须由另一人办理");
+        page.locator(".handover summary").click();
+        page.locator("chancery-form form").waitFor();
+        gallery.look(page, "task-barred", "zh-CN");
+        choose(page, "#handover-colleague", "李明");
+        button(page, "转办").click();
+        assertThat(page.locator(".notice-done")).containsText("已转办给李明");
+        assertThat(engine.tasks().open(actor("registrar2"), both.getLast().id()).task().assignee())
+                .contains(actor("registrar2").personId());
+    }
+}
