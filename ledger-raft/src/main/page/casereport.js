@@ -5,6 +5,18 @@ import { membersOf } from './receipt.js';
 import { Titles } from './titles.js';
 import { isSealed, ValueWords } from './valuewords.js';
 
+/** On which a legal clock may be paused. */
+const GROUNDS = new Set([
+  'SUPPLEMENT',
+  'PRIOR_DECISION',
+  'FORCE_MAJEURE',
+  'HEARING',
+  'TENDER',
+  'INSPECTION',
+  'APPRAISAL',
+  'EXPERT_REVIEW',
+]);
+
 /* A proven case in words: what was entered and decided, and every step. Labels come from the deployed files. */
 
 export class CaseReport {
@@ -82,6 +94,7 @@ export class CaseReport {
 
   more({ type, facts: stated, ground }) {
     if (type.startsWith('deviation-')) return typeof ground === 'string' ? ground : '';
+    if (type.startsWith('clock-')) return GROUNDS.has(ground) ? this.say(`pause.${ground}`) : '–';
     if (type === 'status') return this.report.status(stated?.status);
     if (type !== 'deadlines') return '';
     return ['promised', 'statutory']

@@ -17,7 +17,7 @@ import java.util.Map;
  *
  * @param exceptions days that are not what their weekday says
  */
-record CalendarYear(int year, boolean provisional, Map<LocalDate, Kind> exceptions) {
+record CalendarYear(int year, boolean provisional, Map<LocalDate, Kind> exceptions, CalendarFile file) {
 
     enum Kind {
         HOLIDAY,
@@ -52,7 +52,7 @@ record CalendarYear(int year, boolean provisional, Map<LocalDate, Kind> exceptio
         if (exceptions.isEmpty()) {
             throw new BadCalendarException(name, Math.max(1, lines.size()), "the file ends without naming a day");
         }
-        return new CalendarYear(year, provisional, Map.copyOf(exceptions));
+        return new CalendarYear(year, provisional, Map.copyOf(exceptions), CalendarFile.of(text));
     }
 
     private static void enter(Map<LocalDate, Kind> exceptions, String line, int year, String name, int number) {

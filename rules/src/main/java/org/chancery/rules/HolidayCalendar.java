@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -41,13 +42,18 @@ public final class HolidayCalendar {
      * This calendar with the years an office keeps itself, which take the place of the shipped ones.
      *
      * @param folder its files {@code *.csv}, in the form of the shipped ones
-     * @throws BadCalendarException if a file is no calendar, or two are of one year
+     * @param signed whether those whom the office trusts have signed a file as it stands
+     * @throws BadCalendarException if a file is no calendar or is not signed, or two are of one year
      * @throws UncheckedIOException if the folder or a file cannot be read; names it
      */
-    public HolidayCalendar with(Path folder) {
+    public HolidayCalendar with(Path folder, Predicate<CalendarFile> signed) {
         Map<Integer, CalendarYear> own = new TreeMap<>();
         for (Path file : files(folder)) {
             CalendarYear year = CalendarYear.parse(file.toString(), read(file));
+            if (!signed.test(year.file())) {
+                throw new BadCalendarException(
+                        file.toString(), 1, "the file is not signed by two officers in office, or was changed since");
+            }
             if (own.put(year.year(), year) != null) {
                 throw new BadCalendarException(
                         file.toString(), 1, "another file of this folder is of " + year.year() + " too; keep one");
@@ -68,7 +74,7 @@ public final class HolidayCalendar {
         }
     }
 
-    private static byte[] read(Path file) {
+    static byte[] read(Path file) {
         try {
             return Files.readAllBytes(file);
         } catch (IOException e) {
@@ -86,8 +92,30 @@ public final class HolidayCalendar {
         return switch (year(day).exceptions().get(day)) {
             case HOLIDAY -> false;
             case WORKDAY -> true;
-            case null -> day.getDayOfWeek() != DayOfWeek.SATURDAY && day.getDayOfWeek() != DayOfWeek.SUNDAY;
+            case null -> isWeekday(day);
         };
+    }
+
+    /**
+     * Whether a day is not what its weekday says: a day off from Monday to Friday, or a make-up day.
+     *
+     * @throws NoCalendarException if the year has no file
+     */
+    public boolean isUnusual(LocalDate day) {
+        return isWorkingDay(day) != isWeekday(day);
+    }
+
+    private static boolean isWeekday(LocalDate day) {
+        return day.getDayOfWeek() != DayOfWeek.SATURDAY && day.getDayOfWeek() != DayOfWeek.SUNDAY;
+    }
+
+    /**
+     * The {@linkplain CalendarFile#hash hash} of the file that has this day.
+     *
+     * @throws NoCalendarException if the year has no file
+     */
+    public String hash(LocalDate day) {
+        return year(day).file().hash();
     }
 
     /**

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.List;
 
 /**
  * Counts periods of days as the law does: the day of the event is not counted (民法典 Art 201), and a period ends when
@@ -40,6 +41,18 @@ public final class LegalClock {
         return new LegalClock(HolidayCalendar.china(), SHANGHAI, CLOSING);
     }
 
+    public HolidayCalendar calendar() {
+        return calendar;
+    }
+
+    public ZoneId zone() {
+        return zone;
+    }
+
+    public LocalTime closing() {
+        return closing;
+    }
+
     /** The day of an instant in the office's zone. */
     public LocalDate day(Instant instant) {
         return LocalDate.ofInstant(instant, zone);
@@ -53,18 +66,7 @@ public final class LegalClock {
      * @throws NoCalendarException if the period reaches a year without a calendar
      */
     public Deadline workingDays(Instant from, int days) {
-        requirePositive(days);
-        LocalDate start = day(from);
-        boolean provisional = false;
-        LocalDate day = start;
-        for (int counted = 0; counted < days; ) {
-            day = day.plusDays(1);
-            if (calendar.isWorkingDay(day)) {
-                counted++;
-            }
-            provisional |= calendar.isProvisional(day);
-        }
-        return end(day, provisional);
+        return end(from, new Limit(days, Limit.Kind.WORKING), List.of());
     }
 
     /**
@@ -75,23 +77,58 @@ public final class LegalClock {
      * @throws NoCalendarException if its last day lies in a year without a calendar
      */
     public Deadline calendarDays(Instant from, int days, Roll roll) {
-        requirePositive(days);
-        LocalDate day = day(from).plusDays(days);
-        boolean provisional = calendar.isProvisional(day);
-        while (roll == Roll.NEXT_WORKING_DAY && !calendar.isWorkingDay(day)) {
+        return end(from, new Limit(days, roll == Roll.NONE ? Limit.Kind.CALENDAR : Limit.Kind.ROLLED), List.of());
+    }
+
+    /**
+     * The end of a limit. A day is counted if the clock runs when the office closes: so a limit that was over before a
+     * pause stays over, and one that was not ends after it.
+     *
+     * @param from the event that starts it; its own day is not counted
+     * @throws NoCalendarException if it needs a year without a calendar
+     */
+    public Deadline end(Instant from, Limit limit, List<Pause> pauses) {
+        boolean provisional = false;
+        LocalDate day = day(from);
+        for (int counted = 0; counted < limit.days(); ) {
+            day = day.plusDays(1);
+            counted += counts(day, limit.kind(), pauses) ? 1 : 0;
+            provisional |= limit.kind() == Limit.Kind.WORKING && calendar.isProvisional(day);
+        }
+        provisional |= calendar.isProvisional(day);
+        while (limit.kind() == Limit.Kind.ROLLED && !counts(day, Limit.Kind.WORKING, pauses)) {
             day = day.plusDays(1);
             provisional |= calendar.isProvisional(day);
         }
-        return end(day, provisional);
+        return new Deadline(day, close(day), provisional);
     }
 
-    private Deadline end(LocalDate day, boolean provisional) {
-        return new Deadline(day, day.atTime(closing).atZone(zone).toInstant(), provisional);
-    }
-
-    private static void requirePositive(int days) {
-        if (days < 1) {
-            throw new IllegalArgumentException("a period has at least one day: " + days);
+    /** How many days of a limit are still to be counted now, today among them while the office has not closed. */
+    public int left(Instant from, Limit limit, List<Pause> pauses, Instant now) {
+        int left = limit.days();
+        for (LocalDate day = day(from).plusDays(1); left > 0 && close(day).isBefore(now); day = day.plusDays(1)) {
+            left -= counts(day, limit.kind(), pauses) ? 1 : 0;
         }
+        return left;
+    }
+
+    /** When the last so many working days up to an end begin; {@code from} if there are fewer after its day. */
+    public Instant lastDays(Instant from, Instant end, int workingDays) {
+        int wanted = workingDays;
+        for (LocalDate day = day(end); day.isAfter(day(from)); day = day.minusDays(1)) {
+            if (calendar.isWorkingDay(day) && --wanted == 0) {
+                return day.atStartOfDay(zone).toInstant();
+            }
+        }
+        return from;
+    }
+
+    private boolean counts(LocalDate day, Limit.Kind kind, List<Pause> pauses) {
+        return (kind != Limit.Kind.WORKING || calendar.isWorkingDay(day))
+                && pauses.stream().noneMatch(pause -> pause.covers(close(day)));
+    }
+
+    private Instant close(LocalDate day) {
+        return day.atTime(closing).atZone(zone).toInstant();
     }
 }

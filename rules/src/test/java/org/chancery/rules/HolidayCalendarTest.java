@@ -26,7 +26,7 @@ class HolidayCalendarTest {
     private Path folder;
 
     private HolidayCalendar own() {
-        return HolidayCalendar.china().with(folder);
+        return HolidayCalendar.china().with(folder, file -> true);
     }
 
     @Test
@@ -114,7 +114,7 @@ class HolidayCalendarTest {
     @Test
     void aFolderThatIsNotThereIsNamed() {
         Path missing = folder.resolve("missing");
-        assertThatThrownBy(() -> HolidayCalendar.china().with(missing))
+        assertThatThrownBy(() -> HolidayCalendar.china().with(missing, file -> true))
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining(missing.toString());
     }

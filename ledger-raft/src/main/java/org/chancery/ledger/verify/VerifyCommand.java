@@ -45,7 +45,12 @@ public final class VerifyCommand {
     public static void main(String[] arguments) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
-        System.exit(new VerifyCommand(Locale.getDefault(), out, err).run(Path.of(""), List.of(arguments)));
+        System.exit(run(Locale.getDefault(), out, err, List.of(arguments)));
+    }
+
+    /** The command within another program; returns its exit code. */
+    public static int run(Locale locale, PrintStream out, PrintStream err, List<String> arguments) {
+        return new VerifyCommand(locale, out, err).run(Path.of(""), arguments);
     }
 
     /** @param folder what relative names are relative to */
@@ -120,6 +125,7 @@ public final class VerifyCommand {
                     .orElse(OFFICE);
             ValueWords values = new ValueWords(words, zone, words.titles(text.files()));
             page.records().forEach(record -> entry(record, values));
+            clock(new ClockStatement(page).lines(words, zone));
             keys(trust.inTheLightOf(text.history()));
             return;
         }
@@ -169,6 +175,14 @@ public final class VerifyCommand {
         }
         return ModelNames.in(read(folder.resolve(request.model().get())))
                 .orElseThrow(() -> new NotChecked("error.model", request.model().get()));
+    }
+
+    private void clock(List<String> lines) {
+        if (!lines.isEmpty()) {
+            out.println();
+            out.println(words.say("clock"));
+            lines.forEach(line -> out.println("  " + line.replace('\n', ' ')));
+        }
     }
 
     /** What became of the log's keys, and who ordered it. */

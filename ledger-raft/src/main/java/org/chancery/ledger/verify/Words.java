@@ -69,7 +69,7 @@ final class Words {
         return bundle.containsKey(key) ? bundle.getString(key) : status;
     }
 
-    /** On what ground a person was erased; the code itself if it is none of those known. */
+    /** On what ground a person was erased, or a clock paused; the code itself if it is none of those known. */
     String ground(String code) {
         String key = "ground." + code;
         return bundle.containsKey(key) ? bundle.getString(key) : code;

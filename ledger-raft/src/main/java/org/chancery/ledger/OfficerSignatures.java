@@ -1,0 +1,62 @@
+package org.chancery.ledger;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.chancery.ledger.log.SigningKey;
+import org.chancery.ledger.raft.KeyOrder;
+import org.chancery.ledger.verify.MalformedTextException;
+import org.chancery.ledger.verify.Officers;
+import org.chancery.ledger.verify.SignedNote;
+import org.chancery.ledger.verify.VerifierKey;
+
+/** Signatures of the officers of {@code officers.vkey} on a text of the office: lines of a C2SP signed note. */
+public final class OfficerSignatures {
+
+    private OfficerSignatures() {}
+
+    /**
+     * @param text ends in a newline, and begins with what kind of text it is
+     * @return the line, without its end
+     * @throws LedgerException.Unavailable if the officer's key cannot be used
+     */
+    public static String sign(LogKeys.Officer officer, String text) {
+        if (!Files.exists(officer.file())) {
+            throw new LedgerException.Unavailable("Nothing was signed: there is no key in " + officer.file() + ".", null);
+        }
+        SigningKey key = SigningKey.open(officer.file(), KeyOrder.ROLE, officer.name());
+        int id = new VerifierKey(officer.name(), key.publicKey()).keyId();
+        return new SignedNote.Signature(officer.name(), id, key.sign(text.getBytes(StandardCharsets.UTF_8)))
+                .line()
+                .strip();
+    }
+
+    /**
+     * How many different officers who hold office have signed this text; none if the file that names them is missing or
+     * cannot be read. Lines that are no signatures count for nothing.
+     */
+    public static long count(Path officers, String text, List<String> lines) {
+        List<SignedNote> notes = lines.stream().flatMap(line -> note(text, line)).toList();
+        try {
+            return Officers.parse(Files.readString(officers)).all().stream()
+                    .filter(Officers.Officer::holdsOffice)
+                    .filter(officer -> notes.stream()
+                            .anyMatch(note -> officer.key()
+                                    .verifies(note, note.signatures().getFirst())))
+                    .count();
+        } catch (IOException | MalformedTextException e) {
+            return 0;
+        }
+    }
+
+    private static Stream<SignedNote> note(String text, String line) {
+        try {
+            return Stream.of(new SignedNote(text, SignedNote.parse(text + "\n" + line + "\n").signatures()));
+        } catch (MalformedTextException e) {
+            return Stream.empty();
+        }
+    }
+}

@@ -1,0 +1,276 @@
+package org.chancery.ledger;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.chancery.ledger.ToldDays.Period;
+
+/**
+ * Follows the legal clock of one case through the transitions of its public records, and counts its dates again (ADR
+ * 0033). Witnesses and the verifier use it; the engine does not. Not for several threads.
+ */
+public final class ToldClock {
+
+    /** No transaction lasts longer, and clocks of a group's members differ by less. */
+    private static final Duration LEEWAY = Duration.ofMinutes(10);
+
+    private static final int MOST_GROUNDS = 32;
+
+    /** @param until when it ended, or has to */
+    public record Pause(String ground, Instant from, Instant until) {}
+
+    /** The ends of the two limits. */
+    public record Dates(Instant promised, Instant statutory) {}
+
+    /** What does not follow. */
+    public enum Fault {
+        /** A date is not the one that limits, pauses and calendar give: {@code told}, {@code expected}. */
+        DATE,
+        /** On a {@code ground} that is not listed or was used, while paused, or when the statutory limit was over. */
+        PAUSE,
+        /** Not allowed, a second one, or when the statutory limit was over. */
+        EXTENSION,
+        /** A beginning or an end is {@code told} that gains time against its record's, {@code at}. */
+        TIME,
+        /** A second one, or of a limit that was not over. */
+        ESCALATION,
+        /** It cannot be read, fits nothing before it, or changes a clock without telling its dates. */
+        INCOMPLETE
+    }
+
+    /** @param details as its fault names them */
+    public record Objection(Fault fault, Map<String, String> details) {}
+
+    /** What the start of a clock tells. */
+    private record Terms(
+            Instant from,
+            ZoneId zone,
+            LocalTime closing,
+            String office,
+            Period promised,
+            Period statutory,
+            Optional<Period> extension,
+            Map<String, Period> grounds) {}
+
+    private final List<Pause> pauses = new ArrayList<>();
+    private final Set<String> escalated = new HashSet<>();
+    private final List<Objection> objections = new ArrayList<>();
+    private Optional<Terms> terms = Optional.empty();
+    private Optional<Dates> dates = Optional.empty();
+    private boolean paused;
+    private boolean justPaused;
+    private boolean extended;
+    private boolean datesOwed;
+
+    /** Whether transitions of this type are about the clock. */
+    public static boolean concerns(String type) {
+        return switch (type) {
+            case "clock-started",
+                    "clock-paused",
+                    "clock-resumed",
+                    "clock-lapsed",
+                    "clock-extended",
+                    "clock-escalated",
+                    "deadlines" -> true;
+            default -> false;
+        };
+    }
+
+    /**
+     * Takes the case's next transition that {@linkplain #concerns concerns} the clock. Dates of a case that has no clock
+     * follow from nothing, and are passed over.
+     *
+     * @param recorded its record's time
+     * @return what is to be said against it
+     */
+    public List<Objection> told(Map<String, Object> transition, Instant recorded) {
+        objections.clear();
+        try {
+            switch (text(transition, "type")) {
+                case "clock-started" -> started(transition, recorded);
+                case "clock-paused" -> paused(transition, recorded);
+                case "clock-resumed", "clock-lapsed" -> resumed(transition, recorded);
+                case "clock-extended" -> extended(recorded);
+                case "clock-escalated" -> escalated(text(transition, "limit"), recorded);
+                default -> terms.ifPresent(known -> counted(known, transition));
+            }
+        } catch (IllegalArgumentException | DateTimeException e) {
+            object(Fault.INCOMPLETE, Map.of());
+        }
+        return List.copyOf(objections);
+    }
+
+    /** The record is over: what changed the clock must have told its dates. */
+    public Optional<Objection> endOfRecord() {
+        boolean owed = datesOwed;
+        datesOwed = false;
+        return owed ? Optional.of(new Objection(Fault.INCOMPLETE, Map.of())) : Optional.empty();
+    }
+
+    /** As they were counted here, not as they were told; empty if the case has no clock. */
+    public Optional<Dates> dates() {
+        return dates;
+    }
+
+    /** Since it was last started, oldest first. */
+    public List<Pause> pauses() {
+        return List.copyOf(pauses);
+    }
+
+    /** The department that answers for it; empty if the case has no clock. */
+    public Optional<String> office() {
+        return terms.map(Terms::office);
+    }
+
+    private void started(Map<String, Object> told, Instant recorded) {
+        Map<String, Period> grounds = new HashMap<>();
+        Map<?, ?> listed = object(told, "grounds");
+        require(listed.size() <= MOST_GROUNDS);
+        listed.forEach((ground, longest) -> grounds.put(String.valueOf(ground), Period.of(String.valueOf(longest))));
+        Terms begun = new Terms(
+                Instant.parse(text(told, "from")),
+                ZoneId.of(text(told, "zone")),
+                LocalTime.parse(text(told, "closing")),
+                text(told, "office"),
+                Period.of(text(told, "promised")),
+                Period.of(text(told, "statutory")),
+                Optional.of(text(told, "extension"))
+                        .filter(text -> !text.isEmpty())
+                        .map(Period::of),
+                grounds);
+        notAfter(begun.from(), recorded);
+        terms = Optional.of(begun);
+        dates = Optional.empty();
+        pauses.clear();
+        escalated.clear();
+        paused = false;
+        justPaused = false;
+        extended = false;
+        datesOwed = true;
+    }
+
+    private void paused(Map<String, Object> told, Instant recorded) {
+        require(dates.isPresent() && pauses.size() < MOST_GROUNDS);
+        Pause pause = new Pause(
+                text(told, "ground"), Instant.parse(text(told, "from")), Instant.parse(text(told, "until")));
+        boolean listed = terms.orElseThrow().grounds().containsKey(pause.ground());
+        if (!listed
+                || pauses.stream().anyMatch(before -> before.ground().equals(pause.ground()))
+                || paused && !pause.from().isAfter(pauses.getLast().until())
+                || pause.from().isAfter(dates.get().statutory())) {
+            object(Fault.PAUSE, Map.of("ground", pause.ground()));
+        }
+        if (pause.from().isBefore(recorded.minus(LEEWAY))) {
+            object(Fault.TIME, Map.of("told", pause.from().toString(), "at", recorded.toString()));
+        }
+        notAfter(pause.from(), recorded);
+        pauses.add(pause);
+        paused = true;
+        justPaused = listed;
+        datesOwed = true;
+    }
+
+    private void resumed(Map<String, Object> told, Instant recorded) {
+        require(paused);
+        Instant until = Instant.parse(text(told, "until"));
+        Pause last = pauses.removeLast();
+        notAfter(until, recorded);
+        if (until.isAfter(last.until())) {
+            differs(until, last.until());
+        }
+        pauses.add(new Pause(last.ground(), last.from(), until.isAfter(last.until()) ? last.until() : until));
+        paused = false;
+        datesOwed |= until.isBefore(last.until());
+    }
+
+    private void extended(Instant recorded) {
+        require(dates.isPresent());
+        if (extended
+                || terms.orElseThrow().extension().isEmpty()
+                || recorded.minus(LEEWAY).isAfter(dates.get().statutory())) {
+            object(Fault.EXTENSION, Map.of());
+        }
+        extended = true;
+        datesOwed = true;
+    }
+
+    private void escalated(String limit, Instant recorded) {
+        require(dates.isPresent() && (limit.equals("PROMISED") || limit.equals("STATUTORY")));
+        Instant due =
+                limit.equals("PROMISED") ? dates.get().promised() : dates.get().statutory();
+        if (!escalated.add(limit) || recorded.plus(LEEWAY).isBefore(due)) {
+            object(Fault.ESCALATION, Map.of());
+        }
+    }
+
+    private void counted(Terms known, Map<String, Object> told) {
+        datesOwed = false;
+        ToldDays days = new ToldDays(known.zone(), known.closing(), days(told, "off"), days(told, "work"));
+        if (justPaused) {
+            justPaused = false;
+            Pause pause = pauses.getLast();
+            Instant latest = days.end(pause.from(), known.grounds().get(pause.ground()), List.of());
+            if (paused) {
+                differs(pause.until(), latest);
+            }
+            if (pause.until().isAfter(latest)) {
+                pauses.set(pauses.size() - 1, new Pause(pause.ground(), pause.from(), latest));
+            }
+        }
+        int more = extended ? known.extension().map(Period::days).orElse(0) : 0;
+        Period law = new Period(known.statutory().days() + more, known.statutory().kind());
+        Instant statutory = days.end(known.from(), law, pauses);
+        Instant promised = days.end(known.from(), known.promised(), pauses);
+        dates = Optional.of(new Dates(promised.isAfter(statutory) ? statutory : promised, statutory));
+        Map<?, ?> facts = object(told, "facts");
+        differs(Instant.parse(text(facts, "promised")), dates.get().promised());
+        differs(Instant.parse(text(facts, "statutory")), statutory);
+    }
+
+    private void differs(Instant told, Instant expected) {
+        if (!told.equals(expected)) {
+            object(Fault.DATE, Map.of("told", told.toString(), "expected", expected.toString()));
+        }
+    }
+
+    private void notAfter(Instant told, Instant recorded) {
+        if (told.isAfter(recorded.plus(LEEWAY))) {
+            object(Fault.TIME, Map.of("told", told.toString(), "at", recorded.toString()));
+        }
+    }
+
+    private void object(Fault fault, Map<String, String> details) {
+        objections.add(new Objection(fault, details));
+    }
+
+    private static void require(boolean fits) {
+        if (!fits) {
+            throw new IllegalArgumentException("it fits nothing that was told before");
+        }
+    }
+
+    private static Set<LocalDate> days(Map<String, Object> told, String member) {
+        return told.get(member) instanceof List<?> days
+                ? days.stream().map(day -> LocalDate.parse(String.valueOf(day))).collect(Collectors.toSet())
+                : Set.of();
+    }
+
+    private static Map<?, ?> object(Map<String, Object> told, String member) {
+        return told.get(member) instanceof Map<?, ?> members ? members : Map.of();
+    }
+
+    private static String text(Map<?, ?> told, String member) {
+        return told.get(member) instanceof String text ? text : "";
+    }
+}

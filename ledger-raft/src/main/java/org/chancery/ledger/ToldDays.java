@@ -1,0 +1,65 @@
+package org.chancery.ledger;
+
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Counts days by the calendar that a record tells, with nothing of the code that made the record.
+ *
+ * @param off days from Monday to Friday on which nobody works
+ * @param work Saturdays and Sundays that are working days
+ */
+record ToldDays(ZoneId zone, LocalTime closing, Set<LocalDate> off, Set<LocalDate> work) {
+
+    /** Whatever a record says, nobody counts further. */
+    private static final int MOST = 15_000;
+
+    /** A period as records write it: {@code 3 WORKING}, {@code 15 CALENDAR}, {@code 15 ROLLED}. */
+    record Period(int days, String kind) {
+
+        static Period of(String text) {
+            if (!text.matches("[1-9]\\d{0,3} (WORKING|CALENDAR|ROLLED)")) {
+                throw new IllegalArgumentException("no period");
+            }
+            String[] words = text.split(" ");
+            return new Period(Integer.parseInt(words[0]), words[1]);
+        }
+    }
+
+    /** @throws DateTimeException if it does not end */
+    Instant end(Instant from, Period period, List<ToldClock.Pause> pauses) {
+        LocalDate last = running(LocalDate.ofInstant(from, zone).plusDays(1), pauses)
+                .filter(day -> !period.kind().equals("WORKING") || isWorked(day))
+                .skip(period.days() - 1L)
+                .findFirst()
+                .orElseThrow(() -> new DateTimeException("no end"));
+        return close(running(last, pauses)
+                .filter(day -> !period.kind().equals("ROLLED") || isWorked(day))
+                .findFirst()
+                .orElseThrow(() -> new DateTimeException("no end")));
+    }
+
+    /** The days, from this one on, at whose closing time the clock runs. */
+    private Stream<LocalDate> running(LocalDate first, List<ToldClock.Pause> pauses) {
+        return Stream.iterate(first, day -> day.plusDays(1))
+                .limit(MOST)
+                .filter(day -> pauses.stream()
+                        .allMatch(pause ->
+                                close(day).isBefore(pause.from()) || close(day).isAfter(pause.until())));
+    }
+
+    private boolean isWorked(LocalDate day) {
+        return day.getDayOfWeek().compareTo(DayOfWeek.SATURDAY) < 0 ? !off.contains(day) : work.contains(day);
+    }
+
+    private Instant close(LocalDate day) {
+        return day.atTime(closing).atZone(zone).toInstant();
+    }
+}
