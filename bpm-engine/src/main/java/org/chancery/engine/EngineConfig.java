@@ -95,6 +95,11 @@ public record EngineConfig(
         return new EngineConfig(nodeId, own, clock, services, checks, runJobs, recordKey, folder, snapshotEach, channels);
     }
 
+    /** How the office counts days; empty if none of its services starts clocks. */
+    public Optional<Counting> counting() {
+        return services.stream().flatMap(service -> service.counting().stream()).findFirst();
+    }
+
     /** Where it keeps what belongs to its database; empty if that stays in memory. */
     public Optional<Path> stateFolder() {
         return keptIn.or(() -> database instanceof Database.H2 h2 ? Optional.of(h2.folder()) : Optional.empty());

@@ -42,7 +42,16 @@ public interface Work {
         /** Sets what the public sees of the case. */
         void status(Cases.Status status);
 
-        /** Sets the deadlines the case is held to. */
+        /**
+         * Starts the case's legal clock now; one that it had is closed. From then on the variables {@link
+         * Limits#PROMISED_DUE} and {@link Limits#STATUTORY_DUE} hold its dates, and tasks and timers of the case's own
+         * process whose date is just one of them move with it. The service must bring a {@link Counting}.
+         *
+         * @return whether the dates rest on a calendar that is still to be confirmed
+         */
+        boolean startClock(Limits limits);
+
+        /** Holds a case that has no clock to dates alone: nothing pauses or extends them, and none is escalated. */
         void deadlines(Instant promised, Instant statutory);
 
         /** What works keep across cases. */

@@ -42,7 +42,13 @@ public final class CaseTransitions {
     }
 
     public void deadlines(Instant promised, Instant statutory) {
-        add(of("deadlines").with("facts", Map.of("promised", promised.toString(), "statutory", statutory.toString())));
+        add(deadlinesOf(promised, statutory));
+    }
+
+    /** The same, to be added once it says how they were counted. */
+    public Transition deadlinesOf(Instant promised, Instant statutory) {
+        return of("deadlines")
+                .with("facts", Map.of("promised", promised.toString(), "statutory", statutory.toString()));
     }
 
     /** Somebody gives the ground of a deviation. */

@@ -1,6 +1,7 @@
 package org.chancery.engine.casework;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Cases.Status;
@@ -9,6 +10,7 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.CaseTransitions;
 import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.deadline.CaseClock;
 import org.chancery.engine.identity.Acting;
 import org.chancery.engine.notice.Herald;
 import org.chancery.engine.rating.FollowUps;
@@ -57,7 +59,9 @@ final class CaseListener implements ExecutionListener {
 
     private void ended(CaseTable cases, CaseFile file, ExecutionEntity instance) {
         Status status = endStatus(file, instance);
-        cases.ended(file.number(), status, clock.instant());
+        Instant now = clock.instant();
+        new CaseClock(Transactions.connection(Context.getCommandContext()), file.number(), file.rootId(), now).close();
+        cases.ended(file.number(), status, now);
         Herald.ofChange(file.number(), clock);
         FollowUps.ended(Transactions.connection(Context.getCommandContext()), file, instance);
         if (status != file.status()) {

@@ -87,7 +87,7 @@ public final class Casework {
         Map<Object, Object> beans = new HashMap<>(Map.of(Messaging.WORK, new SendMessage(shard, CaseListener::number)));
         for (ServiceBundle service : config.services()) {
             for (Map.Entry<String, Work> work : service.works().entrySet()) {
-                WorkDelegate delegate = new WorkDelegate(work.getValue(), keys, shard, config.clock());
+                WorkDelegate delegate = new WorkDelegate(work.getValue(), keys, shard, config.clock(), config.counting());
                 if (beans.put(work.getKey(), delegate) != null) {
                     throw new IllegalArgumentException("two services offer work named '" + work.getKey() + "'");
                 }

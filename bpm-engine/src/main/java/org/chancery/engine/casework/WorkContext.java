@@ -7,6 +7,8 @@ import java.time.LocalDate;
 import java.util.Date;
 import java.util.Optional;
 import org.chancery.engine.Cases;
+import org.chancery.engine.Counting;
+import org.chancery.engine.Limits;
 import org.chancery.engine.Registers;
 import org.chancery.engine.Work;
 import org.chancery.engine.casefile.CaseFile;
@@ -15,6 +17,7 @@ import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.CaseTransitions;
 import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.deadline.CaseClock;
 import org.chancery.engine.form.FormInput;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.notice.Herald;
@@ -32,13 +35,15 @@ final class WorkContext implements Work.Context {
     private final PersonKeys keys;
     private final OwnShard shard;
     private final Clock clock;
+    private final Optional<Counting> counting;
 
-    WorkContext(DelegateExecution execution, PersonKeys keys, OwnShard shard, Clock clock) {
+    WorkContext(DelegateExecution execution, PersonKeys keys, OwnShard shard, Clock clock, Optional<Counting> counting) {
         this.execution = execution;
         this.connection = Transactions.connection(Context.getCommandContext());
         this.keys = keys;
         this.shard = shard;
         this.clock = clock;
+        this.counting = counting;
     }
 
     @Override
@@ -100,10 +105,20 @@ final class WorkContext implements Work.Context {
     }
 
     @Override
+    public boolean startClock(Limits limits) {
+        return caseClock()
+                .start(limits, counting.orElseThrow(() -> new IllegalStateException("no service counts days")));
+    }
+
+    @Override
     public void deadlines(Instant promised, Instant statutory) {
-        new CaseTable(connection).deadlines(caseNumber(), promised, statutory);
-        transitions().deadlines(promised, statutory);
-        Herald.ofChange(caseNumber(), clock);
+        caseClock().set(promised, statutory);
+    }
+
+    private CaseClock caseClock() {
+        String number = caseNumber();
+        Herald.ofChange(number, clock);
+        return new CaseClock(connection, number, ((ExecutionEntity) execution).getRootProcessInstanceId(), now());
     }
 
     private CaseTransitions transitions() {

@@ -2,6 +2,8 @@ package org.chancery.engine.casework;
 
 import java.sql.SQLException;
 import java.time.Clock;
+import java.util.Optional;
+import org.chancery.engine.Counting;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Work;
 import org.chancery.engine.gate.DatabaseAway;
@@ -25,19 +27,21 @@ final class WorkDelegate implements JavaDelegate, ExecutionListener {
     private final PersonKeys keys;
     private final OwnShard shard;
     private final Clock clock;
+    private final Optional<Counting> counting;
 
-    WorkDelegate(Work work, PersonKeys keys, OwnShard shard, Clock clock) {
+    WorkDelegate(Work work, PersonKeys keys, OwnShard shard, Clock clock, Optional<Counting> counting) {
         this.work = work;
         this.keys = keys;
         this.shard = shard;
         this.clock = clock;
+        this.counting = counting;
     }
 
     /** @throws NeutralFailure if the work fails: what it says of it may quote personal values, which go nowhere */
     @Override
     public void execute(DelegateExecution execution) {
         try {
-            work.run(new WorkContext(execution, keys, shard, clock));
+            work.run(new WorkContext(execution, keys, shard, clock, counting));
         } catch (EngineException.NotCurrent | EngineException.NoQuorum notNow) {
             throw isTriedAgain(notNow) ? new OptimisticLockingException(notNow.code()) : notNow;
         } catch (RuntimeException e) {

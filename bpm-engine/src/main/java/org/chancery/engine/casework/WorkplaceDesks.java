@@ -14,6 +14,7 @@ import org.chancery.engine.Workplace;
 import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.deadline.DeadlineDesk;
+import org.chancery.engine.deadline.Escalation;
 import org.chancery.engine.duty.DutyDesk;
 import org.chancery.engine.inbox.InboxDesk;
 import org.chancery.engine.model.DeployedModels;
@@ -68,7 +69,8 @@ record WorkplaceDesks(
     }
 
     private Deadlines deadlines() {
-        return new DeadlineDesk();
+        rounds.add(new Escalation(transactions, config.clock()));
+        return new DeadlineDesk(transactions, rights, models.files(), config.counting(), config.clock());
     }
 
     private Duties duties() {

@@ -34,6 +34,7 @@ final class CaseReplay {
     private final Clocks clocks;
     private final Duties duties;
     private final Erasing erasing;
+    private final LegalTime legalTime;
     private RecordNotes notes = new RecordNotes();
     private Optional<Step> last = Optional.empty();
     /**
@@ -50,6 +51,7 @@ final class CaseReplay {
         clocks = new Clocks(feel, findings);
         duties = new Duties(state, findings);
         erasing = new Erasing(state, findings);
+        legalTime = new LegalTime(state, findings);
     }
 
     CaseState state() {
@@ -127,6 +129,10 @@ final class CaseReplay {
 
     private void judge(Step step) {
         clocks.passes(step);
+        if (LegalTime.isTold(step)) {
+            legalTime.judge(step);
+            return;
+        }
         switch (step.type()) {
             case "started" -> begin(step).ifPresent(state::open);
             case "passed" ->
@@ -151,7 +157,6 @@ final class CaseReplay {
                     blindFrom(step.leaf());
                 }
             }
-            case "deadlines" -> state.dueUntil = Clocks.latest(step.facts().values());
             default -> {
                 if (!MOVE_NOTHING.contains(step.type())) {
                     findings.unjudged(step, step.element(), "element-kind", Set.of(step.type()));
@@ -165,6 +170,7 @@ final class CaseReplay {
         if (!isBlind()) {
             try {
                 new RecordEnd(state, notes, feel, findings, last).check();
+                legalTime.endOfRecord(last);
             } catch (RuntimeException | StackOverflowError e) {
                 failed(last.orElseThrow(), e);
             }

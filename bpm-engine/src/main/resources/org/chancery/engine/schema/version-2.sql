@@ -24,6 +24,22 @@ create table CH_INBOX_OPTION (
 -- Deadlines
 alter table CH_CASE add column AT_RISK_AT_ bigint;
 alter table CH_CASE add column PAUSED_AT_ bigint;
+alter table CH_CASE add column CLOSED_LATE_AT_ bigint;
+create index CH_CASE_WATCHED on CH_CASE (ENDED_AT_, PROMISED_AT_);
+create index CH_CASE_CLOSED_LATE on CH_CASE (CLOSED_LATE_AT_);
+create table CH_CLOCK (
+    CASE_NUMBER_ varchar(64) not null,
+    FROM_ bigint not null,
+    LIMITS_ varchar(2000) not null,
+    PAUSES_ varchar(2000) not null,
+    EXTENDED_ integer not null,
+    PROVISIONAL_ integer not null,
+    PROMISED_TOLD_AT_ bigint,
+    STATUTORY_TOLD_AT_ bigint,
+    NEXT_AT_ bigint,
+    primary key (CASE_NUMBER_)
+);
+create index CH_CLOCK_NEXT on CH_CLOCK (NEXT_AT_);
 
 
 -- Duties

@@ -39,7 +39,7 @@ final class Divisions {
             est.works().get(CHECK).run(context);
             context.set("addressKnown", true);
         });
-        List<ServiceBundle> services = List.of(new ServiceBundle(est.name(), files, works));
+        List<ServiceBundle> services = List.of(new ServiceBundle(est.name(), files, works, est.counting()));
         return new EngineConfig(
                 config.nodeId(), config.database(), config.clock(), services, config.checks(), config.runJobs());
     }

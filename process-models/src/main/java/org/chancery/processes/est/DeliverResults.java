@@ -1,31 +1,23 @@
 package org.chancery.processes.est;
 
-import java.time.Instant;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.chancery.engine.Cases.Status;
+import org.chancery.engine.Limits;
 import org.chancery.engine.Work;
-import org.chancery.rules.LegalClock;
 
 /** Tells the applicant once how all departments decided. A rejection leaves the others standing. */
 final class DeliverResults implements Work {
 
     /** For making good what was rejected there are as many working days again as the law gives for the registration. */
-    private static final int REMEDY = StartClock.STATUTORY;
-
-    private final LegalClock clock;
-
-    DeliverResults(LegalClock clock) {
-        this.clock = clock;
-    }
+    private static final Limits REMEDY = Limits.of(StartClock.LIMITS.office(), StartClock.LIMITS.statutory());
 
     @Override
     public void run(Context context) {
         summarise(context);
         context.set("closed", true);
         if (Branch.ALL.stream().anyMatch(branch -> branch.isBeingRemedied(context))) {
-            Instant due = clock.workingDays(context.now(), REMEDY).at();
-            context.deadlines(due, due); // the clock of the registration has stopped, and nobody else's runs
+            context.startClock(REMEDY); // the clock of the registration has stopped, and nobody else's runs
         }
     }
 

@@ -6,10 +6,12 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.Cases.Status;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Work;
+import org.chancery.processes.LegalCounting;
 import org.chancery.rules.LegalClock;
 
 /** The service as the application starts it. */
@@ -33,15 +35,15 @@ public final class EstService {
         Map<String, Work> works = Map.of(
                 "estCheck", new CheckParticulars(clock, data),
                 "estAskSupplement", new AskSupplement(clock),
-                "estStartClock", new StartClock(clock),
+                "estStartClock", new StartClock(),
                 "estIssue", new IssueLicence(),
                 "estPromisedMissed", context -> context.set("promisedMissed", true),
                 "estStatutoryMissed", context -> context.set("statutoryMissed", true),
-                "estPackage", new DeliverResults(clock),
+                "estPackage", new DeliverResults(),
                 "estRemedied", new CloseRemedy(),
                 "estRefuse", new RefuseRegistration(),
                 "estWithdraw", EstService::withdraw);
-        return new ServiceBundle(KEY, resources(), works);
+        return new ServiceBundle(KEY, resources(), works, Optional.of(new LegalCounting(clock)));
     }
 
     private static void withdraw(Work.Context context) {

@@ -1,9 +1,11 @@
 package org.chancery.processes.est;
 
+import java.util.Map;
 import org.chancery.engine.Cases.Status;
+import org.chancery.engine.Limits;
+import org.chancery.engine.Limits.Days;
+import org.chancery.engine.Limits.Ground;
 import org.chancery.engine.Work;
-import org.chancery.rules.Deadline;
-import org.chancery.rules.LegalClock;
 
 /**
  * Starts the clock once the papers are complete, or a refusal is proposed: time the applicant takes to supply what is
@@ -11,26 +13,25 @@ import org.chancery.rules.LegalClock;
  */
 final class StartClock implements Work {
 
-    /** What the office promises. */
-    private static final int PROMISED = 1;
-    /** What the law demands: 市场主体登记管理条例 Art 19 (1). */
-    static final int STATUTORY = 3;
-
-    private final LegalClock clock;
-
-    StartClock(LegalClock clock) {
-        this.clock = clock;
-    }
+    /**
+     * The office promises one working day. The law demands three, and lets the head of the office add three (市场主体登记管理条例
+     * Art 19 (1)). How long a pause may last is a parameter of the office, not of the law.
+     */
+    static final Limits LIMITS = new Limits(
+            "amr",
+            Days.working(1),
+            Days.working(3),
+            3,
+            1,
+            Map.of(
+                    Ground.SUPPLEMENT, Days.working(5),
+                    Ground.INSPECTION, Days.working(5),
+                    Ground.HEARING, Days.working(20)));
 
     @Override
     public void run(Context context) {
-        Deadline promised = clock.workingDays(context.now(), PROMISED);
-        Deadline statutory = clock.workingDays(context.now(), STATUTORY);
         context.set("closed", false);
-        context.set("promisedDue", promised.at());
-        context.set("statutoryDue", statutory.at());
-        context.set("calendarProvisional", statutory.provisional());
-        context.deadlines(promised.at(), statutory.at());
+        context.set("calendarProvisional", context.startClock(LIMITS));
         context.status(Status.OPEN);
     }
 }

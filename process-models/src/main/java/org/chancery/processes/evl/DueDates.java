@@ -43,7 +43,8 @@ record DueDates(LegalClock clock) {
     void offerAppeal(Context context) {
         Instant due = in(APPEAL, context);
         context.set("appealDue", due);
-        context.deadlines(due, due);
+        Instant after = clock.workingDays(due, 1).at(); // or a case that ends for want of an appeal would be closed late
+        context.deadlines(after, after);
         context.status(Status.SUPPLEMENT_ASKED);
     }
 

@@ -1,0 +1,86 @@
+package org.chancery.engine.deadline;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Deadlines.Powers;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.Limits;
+import org.chancery.engine.deadline.ClockTable.Kept;
+import org.chancery.engine.identity.Duty;
+
+/**
+ * What speaks against somebody's act on a clock; nothing if they may. Screens offer what the engine allows, since both
+ * ask here.
+ *
+ * @param applicant person id
+ */
+record ClockRights(Actor actor, String applicant, Optional<Kept> kept, Instant now) {
+
+    Powers powers() {
+        List<Limits.Ground> grounds = kept.flatMap(Kept::course).stream()
+                .flatMap(course -> course.unusedGrounds().stream())
+                .toList();
+        return new Powers(
+                againstPausing().isEmpty() ? grounds : List.of(),
+                againstResuming().isEmpty(),
+                againstExtending().isEmpty());
+    }
+
+    Optional<EngineException> againstPausing(Limits.Ground ground) {
+        return againstPausing()
+                .or(() -> unless(ground != null && course().limits().grounds().containsKey(ground), "clock.ground"))
+                .or(() -> unless(course().unusedGrounds().contains(ground), "clock.ground-used"));
+    }
+
+    private Optional<EngineException> againstPausing() {
+        return againstAny()
+                .or(() -> done(course().isPaused(now), "clock.paused"))
+                .or(this::over);
+    }
+
+    Optional<EngineException> againstResuming() {
+        return againstAny().or(() -> done(!course().isPaused(now), "clock.running"));
+    }
+
+    Optional<EngineException> againstExtending() {
+        return againstAny()
+                .or(() -> unless(actor.is(Role.SUPERVISOR), "clock.supervisors-extend"))
+                .or(() -> unless(course().limits().extension() > 0, "clock.no-extension"))
+                .or(() -> done(course().extended(), "clock.extended"))
+                .or(this::over);
+    }
+
+    private Optional<EngineException> againstAny() {
+        if (kept.flatMap(Kept::course).isEmpty() || kept.get().ended().isPresent()) {
+            return unless(false, "clock.none");
+        }
+        String office = course().limits().office();
+        boolean works = actor.is(Role.CLERK) || actor.is(Role.SUPERVISOR);
+        return works && Duty.departments(actor).contains(office)
+                ? unless(!actor.personId().equals(applicant), "clock.own-case")
+                : Optional.of(new NotPermitted("clock.other-office", Map.of("group", office)));
+    }
+
+    /** What is late stays late. */
+    private Optional<EngineException> over() {
+        return unless(!now.isAfter(kept.orElseThrow().dates().statutory()), "clock.over");
+    }
+
+    private Course course() {
+        return kept.flatMap(Kept::course).orElseThrow();
+    }
+
+    private static Optional<EngineException> unless(boolean allowed, String code) {
+        return allowed ? Optional.empty() : Optional.of(new NotPermitted(code, Map.of()));
+    }
+
+    private static Optional<EngineException> done(boolean already, String code) {
+        return already ? Optional.of(new AlreadyDone(code, Map.of())) : Optional.empty();
+    }
+}

@@ -1,0 +1,106 @@
+package org.chancery.engine.deadline;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Deadlines;
+import org.chancery.engine.Deadlines.Waiting;
+import org.chancery.engine.Deadlines.Waiting.Reason;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.model.DeployedFiles;
+
+/** What a running case waits for, read from its tokens and the queue of the department. */
+record Waits(Connection connection, DeployedFiles files) {
+
+    /** Of executions only those of whole processes name their root. */
+    private static final String OF_CASE = " join ACT_RU_EXECUTION e on e.ID_ = t.EXECUTION_ID_"
+            + " join ACT_RU_EXECUTION p on p.ID_ = e.PROC_INST_ID_ where p.ROOT_PROC_INST_ID_ = ?";
+
+    private record Open(
+            String id, Reason reason, String definitionId, String element, String group, Optional<Instant> due) {}
+
+    Waiting of(Actor reader, CaseFile file) {
+        List<Open> tasks = tasks(file);
+        Open open = step("ACT_RU_INCIDENT", "ACTIVITY_ID_", Reason.STUCK, file)
+                .or(() -> tasks.stream().min(Comparator.comparing(Open::reason)))
+                .or(() -> step("ACT_RU_EXT_TASK", "ACT_ID_", Reason.SYSTEM, file))
+                .orElse(new Open("", Reason.SYSTEM, file.definitionId(), "", "", Optional.empty()));
+        return new Waiting(
+                open.reason(),
+                open.definitionId(),
+                open.element(),
+                files.process(open.definitionId()).names().getOrDefault(open.element(), ""),
+                open.group(),
+                open.reason() == Reason.QUEUE ? ahead(open) : 0,
+                tasks.size() - (tasks.contains(open) ? 1 : 0),
+                open.due(),
+                reader.personId().equals(file.applicant()));
+    }
+
+    /** The least urgent first: it will be done last. */
+    private List<Open> tasks(CaseFile file) {
+        return Sql.ask(
+                connection,
+                "select t.ID_, t.PROC_DEF_ID_, t.TASK_DEF_KEY_, t.ASSIGNEE_, t.DUE_DATE_, (select min(l.GROUP_ID_) from"
+                        + " ACT_RU_IDENTITYLINK l where l.TASK_ID_ = t.ID_ and l.TYPE_ = 'candidate') as GROUP_"
+                        + " from ACT_RU_TASK t" + OF_CASE
+                        + " order by t.DUE_DATE_ desc nulls first, t.TASK_DEF_KEY_, t.ID_",
+                Waits::task,
+                file.rootId());
+    }
+
+    private static Open task(ResultSet row) throws SQLException {
+        String group = Objects.requireNonNullElse(row.getString("GROUP_"), "");
+        Reason clerks = row.getString("ASSIGNEE_") == null ? Reason.QUEUE : Reason.IN_HAND;
+        return new Open(
+                row.getString("ID_"),
+                group.isEmpty() ? Reason.APPLICANT : clerks,
+                row.getString("PROC_DEF_ID_"),
+                row.getString("TASK_DEF_KEY_"),
+                group,
+                Optional.ofNullable(row.getTimestamp("DUE_DATE_")).map(Timestamp::toInstant));
+    }
+
+    private Optional<Open> step(String table, String element, Reason reason, CaseFile file) {
+        return Sql.ask(
+                        connection,
+                        "select e.PROC_DEF_ID_, t." + element + " from " + table + " t" + OF_CASE
+                                + " order by t.ID_",
+                        row -> new Open(
+                                "",
+                                reason,
+                                row.getString(1),
+                                Objects.requireNonNullElse(row.getString(2), ""),
+                                "",
+                                Optional.empty()),
+                        file.rootId())
+                .stream()
+                .findFirst();
+    }
+
+    /** In the order of an inbox: by when it is due, then the oldest. */
+    private int ahead(Open task) {
+        String older = "t.CREATE_TIME_ < own.CREATE_TIME_";
+        String before = task.due().isPresent()
+                ? "t.DUE_DATE_ < own.DUE_DATE_ or t.DUE_DATE_ = own.DUE_DATE_ and " + older
+                : "t.DUE_DATE_ is not null or " + older;
+        return Sql.ask(
+                        connection,
+                        "select t.ID_ from ACT_RU_TASK own, ACT_RU_IDENTITYLINK l, ACT_RU_TASK t where own.ID_ = ?"
+                                + " and l.GROUP_ID_ = ? and l.TYPE_ = 'candidate' and t.ID_ = l.TASK_ID_"
+                                + " and t.ASSIGNEE_ is null and (" + before + ") fetch first ? rows only",
+                        row -> true,
+                        task.id(),
+                        task.group(),
+                        Deadlines.MOST)
+                .size();
+    }
+}
