@@ -12,6 +12,7 @@ import org.chancery.console.access.People;
 import org.chancery.console.access.Reassurance;
 import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.api.StrangersPace;
+import org.chancery.console.clock.ClockPanels;
 import org.chancery.console.erasures.ErasureWords;
 import org.chancery.console.inbox.TaskPanels;
 import org.chancery.console.shell.LiveChanges;
@@ -90,8 +91,8 @@ class ConsoleParts {
     }
 
     @Bean
-    TaskPanels taskPanels(Engine engine, ModelTexts modelTexts, Refusals refusals, People people, Texts texts) {
-        return new TaskPanels(engine, modelTexts, refusals, people, texts);
+    TaskPanels taskPanels(Engine engine, ModelTexts modelTexts, Refusals refusals, People people, Texts texts, ClockPanels clocks) {
+        return new TaskPanels(engine, modelTexts, refusals, people, texts, clocks);
     }
 
     @Bean

@@ -1,6 +1,8 @@
 package org.chancery;
 
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
 import org.chancery.ledger.LogKeys;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Signing;
+import org.chancery.rules.BadCalendarException;
+import org.chancery.rules.CalendarFile;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -28,6 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  *
  * <pre>
  * officer NAME FILE                                makes an officer's own key and tells its public half
+ * calendar FILE --as NAME=FILE [--as NAME=FILE]    signs a calendar of holidays; the node may run
  * rotate --as NAME=FILE                            the key served long enough
  * lost --as NAME=FILE                              nobody has it any more
  * stolen --since TIME --as NAME=FILE --as NAME=FILE [--key VKEY]
@@ -70,6 +75,9 @@ public final class KeysCommand {
     int run(List<String> arguments) {
         try {
             Path data = Path.of(arguments.getFirst());
+            if (arguments.size() > 1 && arguments.get(1).equals("calendar")) {
+                return signed(data, arguments.subList(2, arguments.size()));
+            }
             Order order = Order.of(arguments.subList(1, arguments.size()).stream()
                     .filter(each -> !each.startsWith("--chancery."))
                     .toList());
@@ -90,6 +98,27 @@ public final class KeysCommand {
             return NOT_DONE;
         } catch (Exception | Error failure) {
             err.println("chancery: " + StartFailure.line(failure).orElseGet(failure::toString));
+            return NOT_DONE;
+        }
+    }
+
+    private int signed(Path data, List<String> words) throws NotUnderstood, IOException {
+        if (words.size() < 3 || words.size() % 2 == 0) {
+            throw new NotUnderstood("calendar " + String.join(" ", words));
+        }
+        List<LogKeys.Officer> officers = new ArrayList<>();
+        for (int i = 1; i < words.size(); i += 2) {
+            if (!words.get(i).equals("--as")) {
+                throw new NotUnderstood(words.get(i));
+            }
+            officers.add(Order.officer(words.get(i + 1)));
+        }
+        try {
+            CalendarFile file = SignedCalendars.sign(Path.of(words.getFirst()), officers);
+            tell("done.calendar", file.hash(), new SignedCalendars(data).signers(file), SignedCalendars.NEEDED);
+            return DONE;
+        } catch (BadCalendarException | UncheckedIOException e) {
+            err.println("chancery: " + say("no-calendar", e.getMessage()));
             return NOT_DONE;
         }
     }

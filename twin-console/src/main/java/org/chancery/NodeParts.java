@@ -204,7 +204,7 @@ class NodeParts {
             return HolidayCalendar.china();
         }
         try {
-            return HolidayCalendar.china().with(folder);
+            return HolidayCalendar.china().with(folder, new SignedCalendars(properties.data())::holds);
         } catch (BadCalendarException | UncheckedIOException e) {
             throw new BadCalendar(e);
         }

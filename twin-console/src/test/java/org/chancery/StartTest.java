@@ -8,7 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Properties;
+import java.util.function.Function;
+import org.chancery.ledger.LogKeys;
 import org.chancery.rules.NoCalendarException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,13 +72,52 @@ class StartTest {
         assertThatThrownBy(() -> NodeParts.calendar(properties()).isWorkingDay(day))
                 .isInstanceOf(NoCalendarException.class);
         String year = "# year: 2031\n# status: official\nday,kind,note\n2031-01-02,holiday,test\n";
-        Files.writeString(Files.createDirectory(data.resolve("calendars")).resolve("cn-2031.csv"), year);
+        sign(Files.writeString(Files.createDirectory(data.resolve("calendars")).resolve("cn-2031.csv"), year), "a", "b");
         assertThat(NodeParts.calendar(properties()).isWorkingDay(day)).isFalse();
         Path elsewhere = Files.createDirectory(data.resolve("elsewhere"));
-        Files.writeString(elsewhere.resolve("cn-2031.csv"), year.replace("holiday", "workday"));
+        sign(Files.writeString(elsewhere.resolve("cn-2031.csv"), year.replace("holiday", "workday")), "a", "b");
         assertThat(NodeParts.calendar(properties("chancery.calendars", elsewhere.toString()))
                         .isWorkingDay(day))
                 .isTrue();
+    }
+
+    @Test
+    void aCalendarHoldsOnlyAsTwoOfficersInOfficeHaveSignedIt() throws Exception {
+        Path file = Files.createDirectory(data.resolve("calendars")).resolve("cn-2031.csv");
+        Files.writeString(file, "# year: 2031\n# status: official\nday,kind,note\n2031-01-02,holiday,test");
+        notSigned(file);
+        sign(file, "a", "a", "stranger");
+        notSigned(file);
+        sign(file, "b");
+        assertThat(NodeParts.calendar(properties()).isWorkingDay(LocalDate.of(2031, 1, 2)))
+                .isFalse();
+        String signed = Files.readString(file);
+        for (String altered : List.of(signed.replace("01-02", "01-03"), signed + "2031-01-06,holiday,more\n")) {
+            notSigned(Files.writeString(file, altered));
+        }
+        Files.writeString(file, signed);
+        Path officers = data.resolve("officers.vkey");
+        Files.writeString(officers, "until 7 " + Files.readString(officers));
+        notSigned(file);
+    }
+
+    private void notSigned(Path file) {
+        assertThatThrownBy(() -> NodeParts.calendar(properties()))
+                .satisfies(refused ->
+                        assertThat(StartFailure.line(refused).orElseThrow()).contains(file.toString(), "not signed"));
+    }
+
+    /** By the command; of those who have a key, a and b are officers. */
+    private void sign(Path calendar, String... names) throws Exception {
+        Function<String, String> key = name -> LogKeys.officer(new LogKeys.Officer(name, data.resolve(name + ".p12")));
+        Files.write(data.resolve("officers.vkey"), List.of(key.apply("a"), key.apply("b")));
+        List<String> words = new ArrayList<>(List.of(data.toString(), "calendar", calendar.toString()));
+        for (String name : names) {
+            key.apply(name);
+            words.addAll(List.of("--as", name + "=" + data.resolve(name + ".p12")));
+        }
+        assertThat(new KeysCommand(Locale.ENGLISH, System.out, System.err).run(words))
+                .isZero();
     }
 
     @Test

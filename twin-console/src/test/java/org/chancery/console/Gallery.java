@@ -50,6 +50,7 @@ final class Gallery {
     private static final Pattern KEY = Pattern.compile("(?<![\\w./-])("
             + "access|applied|apply|audit|availability|case|cases|deploy|due|element|entry|erasure|erasures|failure|field|form|inbox|ledger"
             + "|figures|keys"
+            + "|clock|deadlines|waiting"
             + "|login|lost|models|nav|option|org|pager|peer|person|problem|refusal|role|rule|services|session|shard|shards|status|text"
             + "|trail|transition|verify)\\.[A-Za-z][\\w.-]*");
 

@@ -14,6 +14,8 @@ import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
+import org.chancery.console.clock.ClockPanel;
+import org.chancery.console.clock.ClockPanels;
 import org.chancery.console.erasures.ErasureWords;
 import org.chancery.console.erasures.OwnErasure;
 import org.chancery.console.ratings.OwnRating;
@@ -54,6 +56,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
     private final transient People people;
     private final Div past = new Div();
     private final CaseHead head;
+    private final ClockPanel clock;
     private final CaseDiagram diagram;
     private final CaseStanding standing;
     private final CaseFacts facts;
@@ -77,6 +80,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
             People people,
             Refusals refusals,
             ErasureWords erasures,
+            ClockPanels clocks,
             LiveChanges live) {
         super("case.title");
         this.engine = engine;
@@ -85,6 +89,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         this.people = people;
         this.refusals = refusals;
         this.head = new CaseHead(shards, time);
+        this.clock = clocks.panel();
         this.diagram = new CaseDiagram(engine, texts);
         this.standing = new CaseStanding(texts);
         this.facts = new CaseFacts(texts);
@@ -100,7 +105,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         where.addClassName("where");
         Div below = new Div(facts, trail);
         below.addClassName("below");
-        add(back, past, head, rating, where, seals, below, own);
+        add(back, past, head, clock, rating, where, seals, below, own);
         live.refresh(this, this::show);
     }
 
@@ -155,6 +160,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         past(now);
         retitle(view.summary().title().isEmpty() ? number : view.summary().title());
         head.show(view.summary());
+        clock.show(now.at() == NOW ? number : "");
         diagram.show(view);
         Elements elements = Elements.in(engine.models().diagram(view.definitionId()));
         standing.show(view, elements, now.mine(), now.at() == NOW);

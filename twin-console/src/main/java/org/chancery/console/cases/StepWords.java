@@ -43,6 +43,11 @@ record StepWords(
             "deadlines",
             "rated",
             "rating-settled",
+            "clock-paused",
+            "clock-resumed",
+            "clock-lapsed",
+            "clock-extended",
+            "clock-escalated",
             "modified",
             "migrated",
             "message-sent",
@@ -80,6 +85,9 @@ record StepWords(
                     case "message-sent", "message-received", "message-delivered" -> message(step);
                     case "message-returned" ->
                         translate("trail.returned." + step.details().get("reason"), message(step));
+                    case "clock-paused", "clock-resumed", "clock-lapsed" ->
+                        translate("clock.ground." + step.details().get("ground"));
+                    case "clock-escalated" -> translate("clock.limit." + step.details().get("limit"));
                     case "deadlines" ->
                         Stream.of("promised", "statutory")
                                 .map(name -> translate("case." + name) + " " + day(fact(step, name)))

@@ -54,7 +54,7 @@ class TaskPanel extends Div {
         work.addClassName("task-work");
         Div both = new Div(work);
         both.addClassName("task-columns");
-        add(head(task), both);
+        add(head(task), with.clocks.panel(task.caseNumber()), both);
     }
 
     /** What the task is and what it is about. */

@@ -4,6 +4,7 @@ import java.util.Locale;
 import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.duties.DutyScreens;
+import org.chancery.console.clock.ClockPanels;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Texts;
@@ -16,10 +17,12 @@ public final class TaskPanels {
     final Engine engine;
     final ModelTexts texts;
     final Refusals refusals;
+    final ClockPanels clocks;
     private final People people;
     private final Texts words;
 
-    public TaskPanels(Engine engine, ModelTexts texts, Refusals refusals, People people, Texts words) {
+    public TaskPanels(Engine engine, ModelTexts texts, Refusals refusals, People people, Texts words, ClockPanels clocks) {
+        this.clocks = clocks;
         this.engine = engine;
         this.texts = texts;
         this.refusals = refusals;

@@ -46,6 +46,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.heatmap", "heatmap", Group.SUPERVISION, "heat", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
             item("nav.substitutions", "substitutions", Group.PERSONAL, "move", CLERK, SUPERVISOR, ADMINISTRATOR),
             item("nav.organisation", "organisation", Group.SUPERVISION, "people", SUPERVISOR, AUDITOR, ADMINISTRATOR),
+            item("nav.deadlines", "deadlines", Group.SUPERVISION, "clock", SUPERVISOR),
             item("nav.models", "models", Group.PROCESSES, "diagram", ANALYST, ADMINISTRATOR),
             item("nav.ledger", "ledger", Group.TRUST, "ledger", Role.values()),
             item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),

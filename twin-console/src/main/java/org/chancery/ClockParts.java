@@ -1,0 +1,22 @@
+package org.chancery;
+
+import org.chancery.console.clock.ClockPanels;
+import org.chancery.console.shell.LiveChanges;
+import org.chancery.console.shell.ModelTexts;
+import org.chancery.console.shell.OfficeTime;
+import org.chancery.console.shell.Refusals;
+import org.chancery.console.shell.Texts;
+import org.chancery.engine.Engine;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** What screens need to show the legal clock. */
+@Configuration(proxyBeanMethods = false)
+class ClockParts {
+
+    @Bean
+    ClockPanels clockPanels(
+            Engine engine, Texts texts, ModelTexts models, OfficeTime time, Refusals refusals, LiveChanges live) {
+        return new ClockPanels(engine.workplace().deadlines(), texts, models, time, refusals, live);
+    }
+}

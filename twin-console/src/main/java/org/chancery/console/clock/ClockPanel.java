@@ -1,0 +1,165 @@
+package org.chancery.console.clock;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
+import java.util.Optional;
+import org.chancery.console.access.SignedIn;
+import org.chancery.console.shell.Facts;
+import org.chancery.console.shell.Notice;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Deadlines.Limit;
+import org.chancery.engine.Deadlines.Pause;
+import org.chancery.engine.Deadlines.Standing;
+import org.chancery.engine.Deadlines.State;
+import org.chancery.engine.EngineException;
+
+/** The clock of a case and why the case is waiting; for those who may, the acts on it. */
+public class ClockPanel extends Section {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient ClockPanels with;
+    private final Div line = new Div();
+    private final Paragraph why = new Paragraph();
+    private final Div dates = new Div();
+    private final Div result = new Div();
+    private final ClockActs acts;
+    private final Fold more = new Fold();
+    private String number = "";
+    private transient Optional<Standing> shown = Optional.empty();
+
+    ClockPanel(ClockPanels with) {
+        this.with = with;
+        this.acts = new ClockActs(with, this::act);
+        addClassName("clock");
+        getElement().setAttribute("aria-label", getTranslation("clock.title"));
+        line.addClassName("clock-line");
+        why.addClassName("clock-why");
+        result.addClassName("clock-result");
+        result.getElement().setAttribute("tabindex", "-1");
+        more.add(dates, acts);
+        add(line, why, result, more);
+        setVisible(false);
+        with.live().refresh(this, this::follow);
+    }
+
+    /** @param caseNumber empty to show none */
+    public void show(String caseNumber) {
+        if (!caseNumber.equals(number)) {
+            result.removeAll();
+        }
+        number = caseNumber;
+        draw(standing());
+    }
+
+    /** Counting the queue is too much for each change anywhere: it is done when this case or its clock has changed. */
+    private void follow() {
+        Optional<Standing> now = standing();
+        if (!now.equals(shown)) {
+            draw(now);
+        }
+    }
+
+    private Optional<Standing> standing() {
+        try {
+            return number.isEmpty() ? Optional.empty() : with.deadlines().standing(SignedIn.actor(), number);
+        } catch (EngineException.NotFound unseen) { // a task may be somebody's who does not see its case
+            number = "";
+            return Optional.empty();
+        }
+    }
+
+    private void draw(Optional<Standing> standing) {
+        shown = standing;
+        ClockWords words = with.words(getLocale());
+        Optional<String> sentence = number.isEmpty() ? Optional.empty() : why(words, standing);
+        setVisible(standing.isPresent() || sentence.isPresent());
+        why.setText(sentence.orElse(""));
+        why.setVisible(sentence.isPresent());
+        line.removeAll();
+        dates.removeAll();
+        line.setVisible(standing.isPresent());
+        more.setVisible(standing.isPresent());
+        standing.ifPresent(known -> {
+            getElement().setAttribute("data-state", known.state().name());
+            line.add(new ClockTag(known, words));
+            words.left(known).ifPresent(left -> line.add(new Span(left)));
+            dates.add(facts(known, words), course(known, words));
+            acts.show(number, known);
+            more.summary(getTranslation(acts.isVisible() ? "clock.more.acts" : "clock.more"));
+        });
+    }
+
+    private Optional<String> why(ClockWords words, Optional<Standing> standing) {
+        Actor reader = SignedIn.actor();
+        return with.deadlines().waiting(reader, number).map(waiting -> {
+            String step = waiting.element().isEmpty()
+                    ? ""
+                    : with.models().element(waiting.definitionId(), waiting.element(), waiting.elementName(), getLocale());
+            return words.why(waiting, step, standing);
+        });
+    }
+
+    private Facts facts(Standing standing, ClockWords words) {
+        String latest = standing.state() == State.PAUSED ? ".latest" : "";
+        Facts facts = new Facts()
+                .fact(getTranslation("clock.promised" + latest), words.due(standing.promised()))
+                .fact(getTranslation("clock.statutory" + latest), words.due(standing.statutory()));
+        standing.limits()
+                .ifPresent(limits -> facts.fact(
+                        getTranslation("clock.limits"),
+                        getTranslation(
+                                "clock.limits.text", words.days(limits.promised()), words.days(limits.statutory()))));
+        return facts;
+    }
+
+    /** What has happened to it. */
+    private UnorderedList course(Standing standing, ClockWords words) {
+        UnorderedList course = new UnorderedList();
+        for (Pause pause : standing.pauses()) {
+            boolean lasts = standing.state() == State.PAUSED
+                    && pause.equals(standing.pauses().getLast());
+            course.add(new ListItem(words.pause(pause, lasts)));
+        }
+        standing.limits()
+                .filter(limits -> standing.extended())
+                .ifPresent(limits ->
+                        course.add(new ListItem(getTranslation("clock.was-extended", words.days(limits.added())))));
+        for (Limit limit : Limit.values()) {
+            Optional.ofNullable(standing.escalated().get(limit))
+                    .ifPresent(at -> course.add(new ListItem(getTranslation(
+                            "clock.escalated." + limit, with.time().minute(at, getLocale())))));
+        }
+        if (standing.provisional()) {
+            course.add(new ListItem(getTranslation("clock.provisional")));
+        }
+        course.setVisible(course.getComponentCount() > 0);
+        return course;
+    }
+
+    /** @param done key of the words for it */
+    private void act(Runnable act, String done) {
+        result.removeAll();
+        try {
+            act.run();
+            draw(standing());
+            ClockWords words = with.words(getLocale());
+            String text = shown.map(now -> getTranslation(done + ".text", words.due(now.statutory())))
+                    .orElse("");
+            result.add(new Notice(Notice.Kind.DONE, getTranslation(done), text));
+        } catch (EngineException.InvalidInput missing) {
+            result.add(new Notice(
+                    Notice.Kind.PROBLEM,
+                    getTranslation("clock.pause.choose"),
+                    String.join(" ", with.refusals().problems(missing, getLocale()))));
+        } catch (EngineException refusal) {
+            result.add(with.refusals().notice(refusal, getLocale()));
+            follow();
+        }
+        result.getElement().callJsFunction("focus"); // the button that was pressed may be gone
+    }
+}

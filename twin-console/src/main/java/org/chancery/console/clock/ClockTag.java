@@ -1,0 +1,26 @@
+package org.chancery.console.clock;
+
+import com.vaadin.flow.component.html.Span;
+import org.chancery.engine.Deadlines.Standing;
+
+/** How a case stands in time: a word and an icon, which the colour only underlines. */
+public class ClockTag extends Span {
+
+    private static final long serialVersionUID = 1;
+
+    public ClockTag(Standing standing, ClockWords words) {
+        super(words.state(standing));
+        addClassNames("tag", "clock-tag");
+        getElement().setAttribute("data-state", standing.state().name());
+        getElement()
+                .setAttribute(
+                        "data-icon",
+                        switch (standing.state()) {
+                            case ON_TIME -> "clock";
+                            case AT_RISK -> "warning";
+                            case LATE, CLOSED_LATE -> "late";
+                            case PAUSED -> "pause";
+                            case CLOSED -> "check";
+                        });
+    }
+}

@@ -1,0 +1,246 @@
+package org.chancery.console.clock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.chancery.console.clock.ScriptedCase.day;
+import static org.chancery.console.clock.ScriptedCase.end;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.chancery.console.clock.ScriptedCase.Event;
+import org.chancery.console.shell.OfficeTime;
+import org.chancery.console.shell.Texts;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Cases;
+import org.chancery.engine.Deadlines;
+import org.chancery.engine.Deadlines.Standing;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineNode;
+import org.chancery.engine.Limits;
+import org.chancery.engine.trial.Insistence;
+import org.chancery.ledger.Judge;
+import org.chancery.ledger.Judgement;
+import org.chancery.ledger.Quorum;
+import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.verify.VerifyCommand;
+import org.chancery.rules.LegalClock;
+import org.chancery.rules.Limit;
+import org.chancery.rules.Pause;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The forty cases, lived through by one office in the order of time; then each who counts is held to the hand's dates. */
+class ClockCasesIT {
+
+    private static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
+    private static final Actor HEAD = new Actor("p-head", "amr", Set.of(Role.CLERK, Role.SUPERVISOR), Set.of("amr"));
+    private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
+    private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
+    private static final List<ScriptedCase> CASES = ScriptedCase.all();
+    private static final int CHEATED = 0;
+    private static final SetClock CLOCK = new SetClock(Instant.parse("2025-01-20T00:00:00Z"));
+    private static final Map<Integer, String> NUMBERS = new HashMap<>();
+    /** How each case stood for its applicant when the script looks at it. */
+    private static final Map<Integer, Standing> SEEN = new HashMap<>();
+
+    @TempDir
+    static Path data;
+
+    private static Quorum quorum;
+    private static Engine engine;
+
+    static List<ScriptedCase> cases() {
+        return CASES;
+    }
+
+    @BeforeAll
+    static void liveThroughThem() throws InterruptedException {
+        quorum = Quorum.start(QuorumConfig.singleMachine("clock.example/main", data));
+        engine = EngineNode.start(
+                new EngineConfig(
+                        "engine-1",
+                        new EngineConfig.Database.H2(data.resolve("engine")),
+                        CLOCK,
+                        List.of(TimedService.bundle(id -> id == CHEATED
+                                ? Limits.of("amr", TimedService.MISCOUNTED)
+                                : CASES.get(id - 1).limits())),
+                        Map.of(),
+                        false),
+                quorum.ledger(),
+                quorum.personKeys());
+        CASES.stream()
+                .flatMap(one -> one.events().stream())
+                .sorted(Comparator.comparing(Event::at))
+                .forEach(ClockCasesIT::happen);
+        happen(new Event(CHEATED, Instant.parse("2026-12-24T08:00:00Z"), "started", ""));
+        long size = engine.ledger().head().size();
+        long end = System.nanoTime() + PATIENT.patience().toNanos();
+        while (engine.ledger().checkpoint().head().size() < size) {
+            assertThat(System.nanoTime()).as("time until a checkpoint").isLessThan(end);
+            Thread.sleep(50);
+        }
+    }
+
+    private static void happen(Event event) {
+        CLOCK.set(event.at());
+        Deadlines deadlines = engine.workplace().deadlines();
+        String number = NUMBERS.get(event.id());
+        switch (event.verb()) {
+            case "started" ->
+                NUMBERS.put(event.id(), PATIENT.on(() -> engine.cases()
+                        .start(FOUNDER, TimedService.KEY, Map.of("script", event.id()), "case-" + event.id())));
+            case "paused" -> PATIENT.act(() -> deadlines.pause(HEAD, number, event.ground()));
+            case "resumed" -> PATIENT.act(() -> deadlines.resume(HEAD, number));
+            case "extended" -> PATIENT.act(() -> deadlines.extend(HEAD, number));
+            case "closed" -> {
+                String task = engine.tasks().inbox(HEAD, number).getFirst().id();
+                PATIENT.act(() -> engine.tasks().claim(HEAD, task));
+                PATIENT.complete(engine.tasks(), HEAD, task, Map.of());
+            }
+            case "shows" -> SEEN.put(event.id(), deadlines.standing(FOUNDER, number).orElseThrow());
+            default -> throw new AssertionError("nobody knows how a case is " + event.verb());
+        }
+    }
+
+    @AfterAll
+    static void close() {
+        try (Quorum voters = quorum;
+                Engine node = engine) {
+            assertThat(node.audit(AUDITOR).differences()).isEmpty();
+        }
+    }
+
+    @Test
+    void thereAreForty() {
+        assertThat(CASES).hasSize(40);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    void theRules(ScriptedCase script) {
+        LegalClock legal = LegalClock.china();
+        Limits limits = script.limits();
+        List<Pause> pauses = new ArrayList<>();
+        int added = 0;
+        for (Event event : script.events()) {
+            if (event.verb().equals("paused")) {
+                Limit longest = limit(limits.grounds().get(event.ground()), 0);
+                pauses.add(new Pause(event.at(), legal.end(event.at(), longest, List.of()).at()));
+            } else if (event.verb().equals("resumed")) {
+                pauses.add(new Pause(pauses.removeLast().from(), event.at()));
+            } else if (event.verb().equals("extended")) {
+                added = limits.extension();
+            }
+        }
+        Instant from = script.events().getFirst().at();
+        Instant statutory = legal.end(from, limit(limits.statutory(), added), pauses).at();
+        Instant promised = legal.end(from, limit(limits.promised(), 0), pauses).at();
+        assertThat(statutory).isEqualTo(end(script.statutory()));
+        assertThat(promised.isAfter(statutory) ? statutory : promised).isEqualTo(end(script.promised()));
+    }
+
+    private static Limit limit(Limits.Days days, int added) {
+        return new Limit(days.count() + added, Limit.Kind.valueOf(days.kind().name()));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    void theEngine(ScriptedCase script) {
+        String number = NUMBERS.get(script.id());
+        Cases.Summary summary = engine.cases().view(FOUNDER, number).summary();
+        assertThat(summary.promised()).contains(end(script.promised()));
+        assertThat(summary.statutory()).contains(end(script.statutory()));
+        assertThat(engine.tasks().inbox(HEAD, number))
+                .hasSize(summary.ended().isPresent() ? 0 : 1)
+                .allSatisfy(task -> assertThat(task.due()).contains(end(script.statutory())));
+        assertThat(SEEN.get(script.id()).provisional())
+                .isEqualTo(day(script.statutory()).getYear() == 2027);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    void theConsole(ScriptedCase script) {
+        ClockWords words = new ClockWords(
+                new Texts(List.of("org.chancery.console.messages")), new OfficeTime(LegalClock.SHANGHAI), Texts.ENGLISH);
+        Standing seen = SEEN.get(script.id());
+        assertThat(words.state(seen) + words.left(seen).map(", "::concat).orElse(""))
+                .isEqualTo(script.events().getLast().more());
+        assertThat(words.due(seen.promised())).isEqualTo(script.promised() + ", 18:00");
+        assertThat(words.due(seen.statutory())).isEqualTo(script.statutory() + ", 18:00");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    void theVerifier(ScriptedCase script) throws IOException {
+        assertThat(verified(script.id()))
+                .contains(
+                        "Promised by " + day(script.promised()) + " 18:00:00",
+                        "Due by law " + day(script.statutory()) + " 18:00:00",
+                        "The recorded deadlines follow");
+    }
+
+    /** Seven working days from Thursday 24 December: 25, 28 to 31, then 4 and 5 January. The office wrote the 6th. */
+    @Test
+    void theVerifierNamesAnOfficeThatMiscounts() throws IOException {
+        assertThat(verified(CHEATED))
+                .contains("Due by law 2027-01-05 18:00:00", "DOES NOT FOLLOW", "Days off, as the entries tell them: 2027-01-01")
+                .doesNotContain("The recorded deadlines follow");
+    }
+
+    @Test
+    void theWitnessesNameThatCaseAndNoOther() {
+        assertThat(judged(UnaryOperator.identity())).singleElement().asString().contains("2027-01-06", "2027-01-05");
+    }
+
+    @Test
+    void theWitnessesNameAPauseByAnotherOffice() {
+        assertThat(judged(record ->
+                        record.contains("\"clock-paused\"") ? record.replace("\"org\":\"amr\"", "\"org\":\"tax\"") : record))
+                .filteredOn(found -> found.toString().contains("is not of amr"))
+                .hasSize(15);
+    }
+
+    /** @param telling what the witnesses are told in the place of each record */
+    private static List<Judgement> judged(UnaryOperator<String> telling) {
+        Judge judge = engine.judge();
+        List<Judgement> found = new ArrayList<>();
+        for (long leaf = 0; leaf < engine.ledger().head().size(); leaf++) {
+            String record = new String(engine.ledger().leaf(leaf).publicPart(), StandardCharsets.UTF_8);
+            found.addAll(judge.judge(leaf, telling.apply(record).getBytes(StandardCharsets.UTF_8)));
+        }
+        return found;
+    }
+
+    /** What {@code ./chancery verify} says of the case's page. */
+    private static String verified(int id) throws IOException {
+        Path keys = data.resolve("log.vkey");
+        String key = Files.readString(keys).strip();
+        String html = PATIENT.on(() -> engine.cases().page(FOUNDER, NUMBERS.get(id)))
+                .html("https://clock.example/verify", key, LegalClock.SHANGHAI);
+        Path page = Files.writeString(data.resolve("case-" + id + ".html"), html);
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        int code = VerifyCommand.run(Locale.ENGLISH, out, out, List.of(page.toString(), "--key-file", keys.toString()));
+        assertThat(code).as(said.toString(StandardCharsets.UTF_8)).isZero();
+        return said.toString(StandardCharsets.UTF_8);
+    }
+}

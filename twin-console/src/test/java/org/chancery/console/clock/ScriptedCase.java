@@ -1,0 +1,113 @@
+package org.chancery.console.clock;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.chancery.engine.Limits;
+import org.chancery.engine.Limits.Days;
+import org.chancery.rules.LegalClock;
+
+/**
+ * One of the cases of {@code forty-cases.txt}.
+ *
+ * @param promised a day as it is written there
+ */
+record ScriptedCase(int id, String title, Limits limits, List<Event> events, String promised, String statutory) {
+
+    private static final Path FILE = Path.of("src/test/resources/clock/forty-cases.txt");
+
+    /** Refuses a day whose weekday is not the one written. */
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEEE d MMMM yyyy", Locale.UK);
+
+    /** @param more what stands behind the verb */
+    record Event(int id, Instant at, String verb, String more) {
+
+        Limits.Ground ground() {
+            return Limits.Ground.valueOf(more.substring("for ".length()));
+        }
+    }
+
+    static List<ScriptedCase> all() {
+        try {
+            List<String> blocks = List.of(Files.readString(FILE).split("(?m)^case "));
+            Map<Limits.Ground, Days> grounds = named(line(blocks.getFirst(), "grounds: ")).entrySet().stream()
+                    .collect(Collectors.toMap(one -> Limits.Ground.valueOf(one.getKey()), one -> days(one.getValue())));
+            return blocks.stream().skip(1).map(block -> read(block, grounds)).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ScriptedCase read(String block, Map<Limits.Ground, Days> grounds) {
+        String[] head = block.lines().findFirst().orElseThrow().split(": ", 2);
+        int id = Integer.parseInt(head[0]);
+        Map<String, String> limits = named(line(block, "limits: "));
+        return new ScriptedCase(
+                id,
+                head[1],
+                new Limits(
+                        "amr",
+                        days(limits.get("promised")),
+                        days(limits.get("statutory")),
+                        Integer.parseInt(limits.getOrDefault("extension", "0")),
+                        Integer.parseInt(limits.getOrDefault("warning", "1")),
+                        grounds),
+                block.lines()
+                        .filter(line -> line.matches(" +\\d{4}-.*"))
+                        .map(line -> event(id, line.strip().split(" ", 4)))
+                        .toList(),
+                line(block, "promised "),
+                line(block, "statutory "));
+    }
+
+    private static Event event(int id, String[] words) {
+        Instant at = LocalDateTime.parse(words[0] + "T" + words[1])
+                .atZone(LegalClock.SHANGHAI)
+                .toInstant();
+        return new Event(id, at, words[2], words.length > 3 ? words[3] : "");
+    }
+
+    private static String line(String block, String start) {
+        return block.lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith(start))
+                .findFirst()
+                .orElseThrow()
+                .substring(start.length());
+    }
+
+    private static Map<String, String> named(String list) {
+        return Arrays.stream(list.split(", "))
+                .map(one -> one.split(" ", 2))
+                .collect(Collectors.toMap(one -> one[0], one -> one[1]));
+    }
+
+    private static Days days(String text) {
+        String[] words = text.split(" ");
+        return new Days(Integer.parseInt(words[0]), Limits.Kind.valueOf(words[1].toUpperCase(Locale.ROOT)));
+    }
+
+    static LocalDate day(String written) {
+        return LocalDate.parse(written, DAY);
+    }
+
+    /** 18:00 in Beijing. */
+    static Instant end(String written) {
+        return Instant.parse(day(written) + "T10:00:00Z");
+    }
+
+    @Override
+    public String toString() {
+        return id + ": " + title;
+    }
+}

@@ -1,0 +1,93 @@
+package org.chancery.console.clock;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.chancery.engine.Counting;
+import org.chancery.engine.Deadlines.Pause;
+import org.chancery.engine.Limits;
+import org.chancery.engine.Limits.Days;
+import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.Work;
+import org.chancery.processes.LegalCounting;
+import org.chancery.rules.LegalClock;
+
+/** A service of one task, whose limits the application chooses by a number. */
+final class TimedService {
+
+    static final String KEY = "timed";
+
+    /** Of this limit, and no other, the office takes a day more than it has. */
+    static final Days MISCOUNTED = Days.working(7);
+
+    private static final String BPMN = """
+            <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
+              <process id="timed" name="Timed" isExecutable="true">
+                <startEvent id="applied" camunda:formRef="apply" camunda:formRefBinding="deployment"/>
+                <sequenceFlow id="f1" sourceRef="applied" targetRef="accept"/>
+                <serviceTask id="accept" name="Accept" camunda:delegateExpression="${accept}"/>
+                <sequenceFlow id="f2" sourceRef="accept" targetRef="decide"/>
+                <userTask id="decide" name="Decide" camunda:candidateGroups="amr" camunda:formRef="apply"
+                  camunda:formRefBinding="deployment" camunda:dueDate="${statutoryDue}"/>
+                <sequenceFlow id="f3" sourceRef="decide" targetRef="done"/>
+                <endEvent id="done"/>
+              </process>
+            </definitions>""";
+
+    private static final String FORM = """
+            {"id":"apply","components":[{"type":"number","key":"script","properties":{"privacy":"public"}}]}""";
+
+    private TimedService() {}
+
+    static ServiceBundle bundle(IntFunction<Limits> limits) {
+        Work accept = context -> context.startClock(
+                limits.apply(((Number) context.variable("script").orElseThrow()).intValue()));
+        return new ServiceBundle(
+                KEY,
+                Map.of(
+                        "timed.bpmn", BPMN.getBytes(StandardCharsets.UTF_8),
+                        "apply.form", FORM.getBytes(StandardCharsets.UTF_8)),
+                Map.of("accept", accept),
+                Optional.of(new Miscounting(new LegalCounting(LegalClock.china()))));
+    }
+
+    private record Miscounting(Counting honest) implements Counting {
+
+        @Override
+        public Instant end(Instant from, Days days, List<Pause> pauses) {
+            return honest.end(from, days, pauses).plus(Duration.ofDays(days.equals(MISCOUNTED) ? 1 : 0));
+        }
+
+        @Override
+        public ZoneId zone() {
+            return honest.zone();
+        }
+
+        @Override
+        public LocalTime closing() {
+            return honest.closing();
+        }
+
+        @Override
+        public int left(Instant from, Days days, List<Pause> pauses, Instant now) {
+            return honest.left(from, days, pauses, now);
+        }
+
+        @Override
+        public Instant lastDays(Instant from, Instant end, int workingDays) {
+            return honest.lastDays(from, end, workingDays);
+        }
+
+        @Override
+        public Excerpt calendar(Instant from, Instant end) {
+            return honest.calendar(from, end);
+        }
+    }
+}
