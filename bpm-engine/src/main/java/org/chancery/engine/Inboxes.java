@@ -48,6 +48,9 @@ public interface Inboxes {
         return NextTask.take(this, actor, filter, except);
     }
 
+    /** Whether a task is open and this person's to do, and no duty of two persons bars them from it. */
+    boolean mayTake(Actor actor, String taskId);
+
     /**
      * Gives one task another holder, by {@link Tasks#claim}, {@link Tasks#release}, {@link Duties#assign} or {@link
      * Duties#delegate}, and with their refusals. A {@link Bulk} is a row of these.

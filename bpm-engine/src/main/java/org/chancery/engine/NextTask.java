@@ -40,7 +40,8 @@ final class NextTask {
                 String holder = row.task().assignee().orElse("");
                 boolean held = !holder.isEmpty(); // no list of these has a colleague's task
                 String taker = row.standsFor().orElse(actor.personId());
-                if (held || claimed(inboxes, actor, new Move(row.task().id(), "", taker))) {
+                String id = row.task().id();
+                if (held ? inboxes.mayTake(actor, id) : claimed(inboxes, actor, new Move(id, "", taker))) {
                     return Optional.of(new Next(row, held, passed));
                 }
                 passed++;

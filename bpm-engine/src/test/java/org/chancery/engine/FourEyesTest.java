@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.EngineException.ModelRefused;
+import org.chancery.engine.Inboxes.Filter;
+import org.chancery.engine.Inboxes.Whose;
 import org.chancery.engine.conformance.Conformance;
 import org.chancery.engine.conformance.Finding;
 import org.chancery.engine.identity.Acting;
@@ -117,6 +119,45 @@ class FourEyesTest {
         below.setAssignee(task, "p-li"); // in nobody's name
         office.refused("task.four-eyes", () -> Acting.as(AMR_LI, () -> below.complete(task)));
         office.refused("task.nobody-acts", () -> below.complete(task));
+    }
+
+    @Test
+    void aBulkActLeavesOutWhatTheyCheckedAndSaysWhy() {
+        String barred = office.task(checkedBy(AMR_LI), "approve");
+        Set<String> both = Set.of(barred, office.task(checkedBy(AMR_WANG), "approve"));
+        Filter all = Filter.of(Whose.GROUPS);
+        Map<String, Bulk> acts = Map.of(
+                "task.four-eyes",
+                Bulk.dryRun(inboxes(), AMR_LI, new Bulk.Request(Bulk.Act.CLAIM, "", all, false, both)),
+                "task.colleague-barred",
+                Bulk.dryRun(inboxes(), CHIEF, new Bulk.Request(Bulk.Act.REASSIGN, "p-li", all, false, both)));
+        acts.forEach((code, bulk) -> {
+            while (bulk.left() > 0) {
+                bulk.proceed();
+            }
+            assertThat(bulk.done()).isOne();
+            assertThat(bulk.refused())
+                    .map(refused -> refused.task().id() + " " + refused.why().code())
+                    .containsExactly(barred + " " + code);
+        });
+    }
+
+    @Test
+    void whatIsBarredIsNotTheirNextTaskThoughTheyHoldIt() {
+        Filter free = Filter.of(Whose.TO_DO).searching(checkedBy(AMR_LI));
+        assertThat(inboxes().next(AMR_LI, free, "")).isEmpty();
+        assertThat(inboxes().next(AMR_WANG, free, "")).isPresent();
+
+        String number = office.file("survey");
+        office.tasks.claim(AMR_LI, office.task(number, "outside"));
+        office.complete(AMR_LI, number, "inside");
+        assertThat(inboxes().next(AMR_LI, Filter.of(Whose.TO_DO).searching(number), ""))
+                .map(next -> next.row().task().element())
+                .contains("fileInside");
+    }
+
+    private static Inboxes inboxes() {
+        return office.node.workplace().inboxes();
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.chancery.engine.inbox.Piles.Pile;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.task.Standing;
 import org.chancery.engine.task.TaskDesk;
+import org.chancery.engine.task.TaskRights;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.ProcessEngine;
@@ -105,6 +106,12 @@ public final class InboxDesk implements Inboxes {
         Instant now = clock.instant();
         Standing standing = transactions.run(connection -> Standing.of(connection, actor, now));
         return new Sight(new Reach(standing).of(piles), marks, now);
+    }
+
+    @Override
+    public boolean mayTake(Actor actor, String taskId) {
+        return transactions.run(connection ->
+                TaskRights.of(taskId, actor).filter(TaskRights::mayTake).isPresent());
     }
 
     @Override

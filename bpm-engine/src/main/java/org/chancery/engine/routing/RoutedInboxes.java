@@ -72,6 +72,11 @@ public record RoutedInboxes(RunningShards shards) implements Inboxes {
     }
 
     @Override
+    public boolean mayTake(Actor actor, String taskId) {
+        return shards.ofId(taskId).workplace().inboxes().mayTake(actor, taskId);
+    }
+
+    @Override
     public void move(Actor actor, Move move) {
         shards.ofId(move.taskId()).workplace().inboxes().move(actor, move);
     }

@@ -119,7 +119,7 @@ public final class TaskRights {
                 .findFirst();
     }
 
-    /** Their own seat. @throws NotPermitted if the task does not fall to that */
+    /** @throws NotPermitted if the task does not fall to their own seat */
     Seat ownSeat() {
         if (!seats.contains(standing.own())) {
             throw refusal(standing, duty, file);
