@@ -17,7 +17,7 @@ import org.chancery.engine.rest.RestShards;
  *
  * @param servlet Operaton's resources
  * @param filter who may do what; see {@link org.chancery.engine.rest.RestPolicy} for what is refused on purpose
- * @param listener must be told of the context's start and end: it owns the thread that hands out external tasks
+ * @param listener must be told of the context's start and end: workers that wait for work are let go then
  */
 public record EngineRest(Servlet servlet, Filter filter, ServletContextListener listener) {
 

@@ -3,7 +3,6 @@ package org.chancery.engine.rest;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.HashMap;
@@ -130,11 +129,8 @@ record RestBody(JsonNode json) {
         return Optional.ofNullable(json.path(member).textValue());
     }
 
-    /** The body as bytes again, without a member. */
-    byte[] without(String member) throws IOException {
-        if (json instanceof ObjectNode object) {
-            object.remove(member);
-        }
+    /** The body as bytes again. */
+    byte[] bytes() throws IOException {
         return json.isMissingNode() ? new byte[0] : JSON.writeValueAsBytes(json);
     }
 }

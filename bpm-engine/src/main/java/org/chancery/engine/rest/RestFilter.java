@@ -27,9 +27,6 @@ final class RestFilter implements Filter {
     /** Largest body of a deployment in bytes. */
     private static final int MAX_DEPLOYMENT_BYTES = 8 * 1024 * 1024;
 
-    /** Waiting calls would be answered later by a thread that acts for nobody; they are answered at once. */
-    private static final String LONG_POLLING = "asyncResponseTimeout";
-
     private final RestShards shards;
     private final RestActs acts;
 
@@ -109,7 +106,7 @@ final class RestFilter implements Filter {
             RestShard shard = shards.named(address.shard());
             new RestWorkers(shard.engine().getExternalTaskService(), shard.files())
                     .confine(actor, address.path(), body);
-            chain.doFilter(new ReadRequest(request, body.without(LONG_POLLING)), response);
+            chain.doFilter(new ReadRequest(request, body.bytes()), response);
         }
     }
 

@@ -52,7 +52,7 @@ public final class RestParts {
         return filter;
     }
 
-    /** Must be told of the context's start and end: it owns the thread that hands out external tasks. */
+    /** Must be told of the context's start and end: workers that wait for work are let go then. */
     public ServletContextListener listener() {
         return new FetchAndLockContextListener();
     }

@@ -165,14 +165,16 @@ class EngineRestTest {
     }
 
     @Test
-    void workersFetchAtOnceEvenIfTheyAskToWait() throws Exception {
+    void workersThatFindNothingWaitAsLongAsTheyAsk() throws Exception {
+        long begun = System.nanoTime();
         HttpResponse<String> fetched = call(
                 "worker",
                 "POST",
                 "/external-task/fetchAndLock",
-                "{\"workerId\":\"w\",\"maxTasks\":1,\"asyncResponseTimeout\":20000,\"topics\":[{\"topicName\":\"it-t\",\"lockDuration\":1000}]}");
+                "{\"workerId\":\"w\",\"maxTasks\":1,\"asyncResponseTimeout\":1500,\"topics\":[{\"topicName\":\"it-t\",\"lockDuration\":1000}]}");
         assertThat(fetched.statusCode()).isEqualTo(200);
         assertThat(json(fetched).isArray()).isTrue();
+        assertThat(System.nanoTime() - begun).isGreaterThan(1_490_000_000L);
         assertThat(call("li", "POST", "/external-task/fetchAndLock", "{}").statusCode())
                 .isEqualTo(403);
     }

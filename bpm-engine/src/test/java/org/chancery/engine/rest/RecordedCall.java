@@ -1,0 +1,56 @@
+package org.chancery.engine.rest;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One call of {@code calls.txt}, whose head says how they are written.
+ *
+ * @param status of plain Operaton
+ * @param kept names for later calls, and where their values stand in the answer
+ * @param differences the places in which the answers are meant to differ
+ */
+record RecordedCall(
+        String user,
+        String method,
+        String path,
+        int status,
+        StringBuilder body,
+        Map<String, String> kept,
+        List<String> differences) {
+
+    static List<RecordedCall> in(String text) {
+        List<RecordedCall> calls = new ArrayList<>();
+        for (String line : text.split("\n")) {
+            String[] words = line.strip().split(" +");
+            if (line.isBlank() || line.startsWith("#")) {
+                continue;
+            }
+            if (!line.startsWith(" ")) {
+                calls.add(new RecordedCall(
+                        words[0],
+                        words[1],
+                        words[2],
+                        Integer.parseInt(words[4]),
+                        new StringBuilder(),
+                        new LinkedHashMap<>(),
+                        new ArrayList<>()));
+            } else if (words[0].equals("keep")) {
+                calls.getLast().kept.put(words[1], words[2]);
+            } else if (words[0].equals("differs")) {
+                String places = line.substring(line.indexOf("differs") + "differs".length(), line.indexOf(": "));
+                calls.getLast().differences.addAll(List.of(places.strip().split(" +")));
+            } else {
+                calls.getLast().body.append(line.strip());
+            }
+        }
+        return calls;
+    }
+
+    @Override
+    public String toString() {
+        return user + " " + method + " " + path;
+    }
+}
