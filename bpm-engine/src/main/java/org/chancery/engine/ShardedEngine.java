@@ -7,17 +7,18 @@ import java.util.function.Consumer;
 import org.chancery.engine.gate.GateSteps;
 import org.chancery.engine.routing.Applicants;
 import org.chancery.engine.routing.RoutedCases;
-import org.chancery.engine.routing.RoutedInboxes;
-import org.chancery.engine.routing.RoutedPapers;
 import org.chancery.engine.routing.RoutedDeadlines;
 import org.chancery.engine.routing.RoutedDuties;
-import org.chancery.engine.routing.RoutedOperations;
-import org.chancery.engine.routing.RoutedStatistics;
-import org.chancery.engine.routing.RoutedNotices;
-import org.chancery.engine.routing.RoutedRatings;
 import org.chancery.engine.routing.RoutedErasures;
+import org.chancery.engine.routing.RoutedInboxes;
+import org.chancery.engine.routing.RoutedLogins;
 import org.chancery.engine.routing.RoutedModels;
+import org.chancery.engine.routing.RoutedNotices;
+import org.chancery.engine.routing.RoutedOperations;
+import org.chancery.engine.routing.RoutedPapers;
+import org.chancery.engine.routing.RoutedRatings;
 import org.chancery.engine.routing.RoutedSeals;
+import org.chancery.engine.routing.RoutedStatistics;
 import org.chancery.engine.routing.RoutedTasks;
 import org.chancery.engine.routing.RunningShards;
 import org.chancery.engine.shard.OwnShard;
@@ -128,7 +129,8 @@ public final class ShardedEngine implements Engine {
                 new RoutedOperations(shards),
                 new RoutedStatistics(shards),
                 new RoutedNotices(shards),
-                new RoutedRatings(shards));
+                new RoutedRatings(shards),
+                new RoutedLogins(shards, applicants));
     }
 
     @Override

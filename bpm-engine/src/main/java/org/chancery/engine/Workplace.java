@@ -9,7 +9,8 @@ public record Workplace(
         Operations operations,
         Statistics statistics,
         Notices notices,
-        Ratings ratings) {
+        Ratings ratings,
+        Logins logins) {
 
     /** Puts something in front of a face. */
     public interface Front {
@@ -26,6 +27,7 @@ public record Workplace(
                 front.of(Operations.class, operations),
                 front.of(Statistics.class, statistics),
                 front.of(Notices.class, notices),
-                front.of(Ratings.class, ratings));
+                front.of(Ratings.class, ratings),
+                front.of(Logins.class, logins));
     }
 }

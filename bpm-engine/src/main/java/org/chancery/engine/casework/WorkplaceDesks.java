@@ -17,6 +17,7 @@ import org.chancery.engine.deadline.DeadlineDesk;
 import org.chancery.engine.deadline.Escalation;
 import org.chancery.engine.duty.DutyDesk;
 import org.chancery.engine.inbox.InboxDesk;
+import org.chancery.engine.login.LoginDesk;
 import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.notice.Courier;
 import org.chancery.engine.notice.MissedDates;
@@ -53,7 +54,15 @@ record WorkplaceDesks(
 
     Workplace open() {
         return new Workplace(
-                        inboxes(), papers(), deadlines(), duties(), operations(), statistics(), notices(), ratings())
+                        inboxes(),
+                        papers(),
+                        deadlines(),
+                        duties(),
+                        operations(),
+                        statistics(),
+                        notices(),
+                        ratings(),
+                        new LoginDesk(transactions, keys, config.clock()))
                 .behind(PlainFailures::of);
     }
 

@@ -160,4 +160,36 @@ create index CH_RATING_FOLLOW_UP on CH_RATING (FOLLOW_UP_);
 
 
 -- Log-ins
+create table CH_LOGIN (
+  ID_ varchar(64) not null,
+  AT_ bigint not null,
+  NODE_ varchar(255) not null,
+  WAY_ varchar(16) not null,
+  OUTCOME_ varchar(16) not null,
+  PERSON_ varchar(255) not null,
+  NETWORK_ bytea not null,
+  LOGIN_ varchar(36) not null,
+  TIMES_ bigint not null,
+  primary key (ID_)
+);
+create index CH_IDX_LOGIN_AT on CH_LOGIN (AT_ desc, ID_ desc);
+create index CH_IDX_LOGIN_PERSON on CH_LOGIN (PERSON_, AT_);
+create index CH_IDX_LOGIN_LOGIN on CH_LOGIN (LOGIN_);
+
+create table CH_LOGIN_GUEST (
+  PERSON_ varchar(255) not null,
+  ACCOUNT_ bytea not null,
+  primary key (PERSON_)
+);
+
+create table CH_PASSKEY (
+  ID_ varchar(64) not null,
+  PERSON_ varchar(255) not null,
+  SEALED_ bytea not null,
+  ADDED_AT_ bigint not null,
+  USED_AT_ bigint,
+  COUNT_ bigint not null,
+  primary key (ID_)
+);
+create index CH_IDX_PASSKEY_PERSON on CH_PASSKEY (PERSON_);
 
