@@ -27,6 +27,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/controls.css")
 @StyleSheet("console/forms.css")
 @StyleSheet("console/lists.css")
+@StyleSheet("console/access.css")
 @StyleSheet("console/figures.css")
 @StyleSheet("console/case.css")
 @StyleSheet("console/duties.css")

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
@@ -38,6 +39,7 @@ public final class Accounts {
     private final Path file;
     private final Map<String, Account> byName = new ConcurrentHashMap<>();
     private final Map<String, Account> byPerson = new ConcurrentHashMap<>();
+    private volatile Function<String, Optional<Account>> guests = person -> Optional.empty();
 
     /** The file cannot be read or understood. */
     public static final class Unusable extends RuntimeException {
@@ -69,13 +71,23 @@ public final class Accounts {
         return Optional.ofNullable(byName.get(key(username)));
     }
 
-    /** Every account, in no order. */
+    /** Every account of the file, in no order. */
     public List<Account> all() {
         return List.copyOf(byName.values());
     }
 
+    /** Also somebody who came through an identity provider, as they last did. */
     public Optional<Account> byPerson(String personId) {
+        return ofFile(personId).or(() -> guests.apply(personId));
+    }
+
+    Optional<Account> ofFile(String personId) {
         return Optional.ofNullable(byPerson.get(personId));
+    }
+
+    /** @param guests by pseudonym; no name leads to them */
+    void knowGuests(Function<String, Optional<Account>> guests) {
+        this.guests = guests;
     }
 
     public boolean isEmpty() {

@@ -1,5 +1,6 @@
 package org.chancery.console.access;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -24,6 +25,10 @@ public final class ClientNetwork {
 
     static String of(Authentication attempt) {
         return attempt.getDetails() instanceof WebAuthenticationDetails web ? of(web.getRemoteAddress()) : "";
+    }
+
+    static String of(HttpServletRequest request) {
+        return of(request.getRemoteAddr());
     }
 
     /** @param address as the container gives it */

@@ -8,11 +8,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
+import org.chancery.engine.Logins.Outcome;
+import org.chancery.engine.Logins.Use;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseCookie;
@@ -25,11 +25,14 @@ import org.springframework.security.web.context.DelegatingSecurityContextReposit
 import org.springframework.security.web.context.HttpSessionSecurityContextRepository;
 import org.springframework.security.web.context.RequestAttributeSecurityContextRepository;
 import org.springframework.security.web.context.SecurityContextRepository;
+import org.springframework.security.web.savedrequest.HttpSessionRequestCache;
+import org.springframework.security.web.savedrequest.SavedRequest;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * A log-in that outlives its node, whose memory holds the session: the browser carries a {@link LoginTicket}. Who comes
- * with a valid one and without a session is signed in again, with a fresh session.
+ * with a valid one and without a session is signed in again, with a fresh session. Every way of signing in ends here,
+ * and so has the same limits.
  */
 public final class LastingLogin extends OncePerRequestFilter implements LogoutHandler {
 
@@ -38,20 +41,22 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
     /** Tells the page's own program, which cannot read the ticket, that there is one. It lets nobody in. */
     public static final String SIGN = "chancery-signed-in";
 
-    private static final Duration RENEWAL = Duration.ofMinutes(1);
-
     /** What a person causes. Heartbeats and the connection for pushes come by themselves. */
     private static final Set<String> ACTS =
             Set.of(ApplicationConstants.REQUEST_TYPE_UIDL, ApplicationConstants.REQUEST_TYPE_INIT);
 
     private final LoginTickets tickets;
+    private final OpenLogins open;
+    private final LoginJournal journal;
     private final Runnable abreast;
     private final SecurityContextRepository sessions = new DelegatingSecurityContextRepository(
             new RequestAttributeSecurityContextRepository(), new HttpSessionSecurityContextRepository());
 
     /** @param abreast waits until this node shows what the person may have seen at another one */
-    LastingLogin(LoginTickets tickets, Runnable abreast) {
+    LastingLogin(LoginTickets tickets, OpenLogins open, LoginJournal journal, Runnable abreast) {
         this.tickets = tickets;
+        this.open = open;
+        this.journal = journal;
         this.abreast = abreast;
     }
 
@@ -60,9 +65,10 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
             throws ServletException, IOException {
         String kind = Optional.ofNullable(request.getParameter(ApplicationConstants.REQUEST_TYPE_PARAMETER))
                 .orElse("");
-        Optional<SignedIn> person = endedElsewhere(request) ? leave(request) : SignedIn.find();
+        Optional<LoginTicket> held = held(request).filter(ticket -> !tickets.isOver(ticket));
+        Optional<SignedIn> person = held.isEmpty() && SignedIn.find().isPresent() ? leave(request) : SignedIn.find();
         if (person.isPresent() && ACTS.contains(kind)) {
-            renew(person.get().account(), request, response);
+            renew(held.orElseThrow(), person.get(), request, response);
         } else if (person.isEmpty() && asksForPage(request, kind)) {
             shown(request)
                     .flatMap(tickets::openNewest)
@@ -72,16 +78,12 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
         chain.doFilter(request, response);
     }
 
-    /** The person signed out at another node, and this one still has a session of that log-in. */
-    private boolean endedElsewhere(HttpServletRequest request) {
-        return Optional.ofNullable(request.getSession(false))
-                .flatMap(session -> Optional.ofNullable((LoginTicket) session.getAttribute(TICKET)))
-                .filter(tickets::ended)
-                .isPresent();
+    private static Optional<LoginTicket> held(HttpServletRequest request) {
+        return Optional.ofNullable(request.getSession(false)).map(session -> (LoginTicket) session.getAttribute(TICKET));
     }
 
     private static Optional<SignedIn> leave(HttpServletRequest request) {
-        request.getSession(false).invalidate();
+        Optional.ofNullable(request.getSession(false)).ifPresent(OpenLogins::close);
         SecurityContextHolder.clearContext();
         return Optional.empty();
     }
@@ -98,48 +100,84 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
                         || kind.isEmpty() && wanted.contains(MediaType.TEXT_HTML_VALUE));
     }
 
-    private void renew(Account person, HttpServletRequest request, HttpServletResponse response) {
-        HttpSession session = request.getSession(false);
-        if (session == null) {
-            return;
-        }
-        Optional<LoginTicket> last = Optional.ofNullable((LoginTicket) session.getAttribute(TICKET))
-                .filter(ticket -> ticket.username().equals(person.username()));
-        LoginTicket next = tickets.issue(last.map(LoginTicket::login).orElseGet(UUID::randomUUID), person);
-        if (last.isEmpty() || last.get().active().plus(RENEWAL).isBefore(next.active())) {
-            hand(next, session, request, response);
+    private void renew(LoginTicket last, SignedIn person, HttpServletRequest request, HttpServletResponse response) {
+        LoginTicket next = tickets.renewed(last);
+        if (last.active().plus(LoginTickets.RENEWAL).isBefore(next.active())) {
+            hand(next, person, request, response);
         }
     }
 
-    private void hand(
-            LoginTicket ticket, HttpSession session, HttpServletRequest request, HttpServletResponse response) {
-        session.setAttribute(TICKET, ticket);
-        // as the session's own cookie, it ends with the browser
-        add(response, cookie(TICKET, tickets.sealed(ticket), request).httpOnly(true));
-        add(response, cookie(SIGN, "yes", request).maxAge(tickets.lifetime()));
+    /**
+     * Somebody has just proved who they are, and their session has a fresh id. Waits for nothing.
+     *
+     * @param use of the passkey with which they did
+     */
+    void begin(SignedIn person, Optional<Use> use, HttpServletRequest request, HttpServletResponse response) {
+        endShown(request);
+        LoginTicket ticket = tickets.issue(person);
+        journal.came(person, ClientNetwork.of(request), ticket.login(), use);
+        hand(ticket, person, request, response);
+        makeRoom(ticket, person);
+    }
+
+    /** The same for the ways besides the form: gives them a session too, and sends them where they wanted to go. */
+    void admit(SignedIn person, Optional<Use> use, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        String wanted = Optional.ofNullable(new HttpSessionRequestCache().getRequest(request, response))
+                .map(SavedRequest::getRedirectUrl)
+                .orElse(request.getContextPath() + "/");
+        freshSession(person, request, response);
+        begin(person, use, request, response);
+        response.sendRedirect(wanted);
     }
 
     private void enter(LoginTicket ticket, Account account, HttpServletRequest request, HttpServletResponse response) {
+        SignedIn person = new SignedIn(account, ticket.way());
+        freshSession(person, request, response);
+        hand(tickets.renewed(ticket), person, request, response);
+        makeRoom(ticket, person);
+        abreast.run();
+    }
+
+    private void freshSession(SignedIn person, HttpServletRequest request, HttpServletResponse response) {
         HttpSession stranger = request.getSession(false);
         if (stranger != null) {
             stranger.invalidate(); // somebody else may know its id
         }
-        SignedIn person = new SignedIn(account);
         SecurityContext context = SecurityContextHolder.createEmptyContext();
         context.setAuthentication(
                 UsernamePasswordAuthenticationToken.authenticated(person, null, person.getAuthorities()));
         SecurityContextHolder.setContext(context);
-        HttpSession fresh = request.getSession(true);
         sessions.saveContext(context, request, response);
-        hand(tickets.issue(ticket.login(), account), fresh, request, response);
-        abreast.run();
+    }
+
+    /** Beside the request, which must not wait for a node that is away. */
+    private void makeRoom(LoginTicket ticket, SignedIn person) {
+        Thread.startVirtualThread(() -> open.makeRoom(person.account().personId(), ticket.login()));
+    }
+
+    private void hand(LoginTicket ticket, SignedIn person, HttpServletRequest request, HttpServletResponse response) {
+        HttpSession session = request.getSession(true);
+        session.setAttribute(TICKET, ticket);
+        open.hold(ticket, person.account().personId(), ClientNetwork.of(request), session);
+        // as the session's own cookie, it ends with the browser
+        add(response, cookie(TICKET, tickets.sealed(ticket), request).httpOnly(true));
+        add(response, cookie(SIGN, "yes", request).maxAge(tickets.limits().idle()));
     }
 
     @Override
     public void logout(HttpServletRequest request, HttpServletResponse response, Authentication person) {
-        shown(request).flatMap(tickets::open).ifPresent(tickets::end);
+        endShown(request);
         add(response, cookie(TICKET, "", request).httpOnly(true).maxAge(0));
         add(response, cookie(SIGN, "", request).maxAge(0));
+    }
+
+    /** The log-in that this browser had until now. */
+    private void endShown(HttpServletRequest request) {
+        shown(request).flatMap(tickets::open).filter(ticket -> !tickets.isOver(ticket)).ifPresent(ticket -> {
+            String person = tickets.named(ticket).map(Account::personId).orElse("");
+            open.end(OpenLogins.Open.of(ticket, person, ClientNetwork.of(request)), Outcome.SIGNED_OUT);
+        });
     }
 
     private static Optional<String> shown(HttpServletRequest request) {

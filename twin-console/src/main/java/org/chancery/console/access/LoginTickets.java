@@ -1,54 +1,74 @@
 package org.chancery.console.access;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.ledger.GroupCipher;
 
 /**
  * Issues tickets to who is signed in, and says whom one still lets in: nobody who could not sign in with the password of
- * then. It ends with the account, with its password, with the log-in, and when the person did nothing for as long as a
- * session lasts.
+ * then. It ends with the account, with its password, with the log-in, when the person did nothing for as long as a session
+ * lasts, and after the longest that one may. Of a {@linkplain Guests guest} it holds the account itself, and ends when the
+ * provider's settings change.
  */
 final class LoginTickets {
+
+    /** So often a ticket is renewed, and so exactly it tells when its person last did something. */
+    static final Duration RENEWAL = Duration.ofMinutes(1);
 
     /** Clocks of nodes differ a little. */
     private static final Duration AHEAD = Duration.ofMinutes(1);
 
     private final GroupCipher cipher;
     private final Accounts accounts;
+    private final Guests guests;
     private final EndedLogins ended;
     private final Clock clock;
-    private final Duration lifetime;
+    private final Limits limits;
     private final boolean demo;
 
     /**
-     * @param lifetime how long a session lasts without an act
-     * @param demo whether the demo profile is active
+     * @param idle how long a session lasts without an act
+     * @param longest how long it lasts with them
      */
+    record Limits(Duration idle, Duration longest) {}
+
+    /** @param demo whether the demo profile is active */
     LoginTickets(
-            GroupCipher cipher, Accounts accounts, EndedLogins ended, Clock clock, Duration lifetime, boolean demo) {
+            GroupCipher cipher,
+            Accounts accounts,
+            Guests guests,
+            EndedLogins ended,
+            Clock clock,
+            Limits limits,
+            boolean demo) {
         this.cipher = cipher;
         this.accounts = accounts;
+        this.guests = guests;
         this.ended = ended;
         this.clock = clock;
-        this.lifetime = lifetime;
+        this.limits = limits;
         this.demo = demo;
     }
 
-    Duration lifetime() {
-        return lifetime;
+    Limits limits() {
+        return limits;
     }
 
-    /** For a person who has just done something. */
-    LoginTicket issue(UUID login, Account person) {
-        return new LoginTicket(login, person.username(), digest(person), clock.instant());
+    /** For a person who has just signed in. */
+    LoginTicket issue(SignedIn person) {
+        Account account = person.account();
+        Instant now = clock.instant();
+        String guest = person.isGuest() ? Guests.written(account) : "";
+        return new LoginTicket(UUID.randomUUID(), account.username(), basis(account), now, now, person.way(), guest);
+    }
+
+    /** For one who has just done something. */
+    LoginTicket renewed(LoginTicket last) {
+        return new LoginTicket(
+                last.login(), last.username(), last.account(), clock.instant(), last.began(), last.way(), last.guest());
     }
 
     String sealed(LoginTicket ticket) {
@@ -64,36 +84,48 @@ final class LoginTickets {
         return LoginTicket.isNewest(cipher, sealed) ? open(sealed) : Optional.empty();
     }
 
-    /** The person signed out. */
-    void end(LoginTicket ticket) {
-        ended.end(ticket.login());
+    /** @return whether that is news here */
+    boolean end(UUID login) {
+        return ended.end(login);
     }
 
-    boolean ended(LoginTicket ticket) {
-        return ended.has(ticket.login());
+    boolean ended(UUID login) {
+        return ended.has(login);
+    }
+
+    /** Whether the session that holds it must go, though heartbeats of an open page may have kept it alive. */
+    boolean isOver(LoginTicket ticket) {
+        return ended(ticket.login()) || isOld(ticket, limits.idle().plus(RENEWAL));
+    }
+
+    private boolean isOld(LoginTicket ticket, Duration idle) {
+        Instant now = clock.instant();
+        return !ticket.active().isAfter(now.minus(idle)) || !ticket.began().isAfter(now.minus(limits.longest()));
     }
 
     /** Whom the ticket lets in now. */
     Optional<Account> account(LoginTicket ticket) {
-        Instant now = clock.instant();
-        boolean timely =
-                ticket.active().isAfter(now.minus(lifetime)) && ticket.active().isBefore(now.plus(AHEAD));
-        return timely && !ended(ticket)
-                ? accounts.byName(ticket.username())
-                        .filter(account -> demo || !account.demo())
-                        .filter(account -> digest(account).equals(ticket.account()))
+        boolean timely = !isOld(ticket, limits.idle())
+                && ticket.active().isBefore(clock.instant().plus(AHEAD));
+        return timely && !ended.hasOnRecord(ticket.login())
+                ? named(ticket).filter(account -> restsOn(account, ticket.account()))
                 : Optional.empty();
     }
 
+    /** Whose it is, valid or not; empty if there is no such account any more. */
+    Optional<Account> named(LoginTicket ticket) {
+        return ticket.guest().isEmpty()
+                ? accounts.byName(ticket.username())
+                : Optional.of(Guests.read(ticket.guest())).filter(guests::holds);
+    }
+
+    /** Whether what was given to an account on this basis still lets it in. */
+    boolean restsOn(Account account, String basis) {
+        return (demo || !account.demo()) && basis(account).equals(basis);
+    }
+
     /** A log-in of the demo, where the published password is let in, is none anywhere else. */
-    private String digest(Account account) {
-        try {
-            byte[] basis = ((demo ? "demo " : "") + account.passwordHash()).getBytes(StandardCharsets.UTF_8);
-            return Base64.getUrlEncoder()
-                    .withoutPadding()
-                    .encodeToString(MessageDigest.getInstance("SHA-256").digest(basis));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+    String basis(Account account) {
+        return Fingerprint.of((demo ? "demo " : "") + account.passwordHash());
     }
 }

@@ -3,23 +3,30 @@ package org.chancery.console.access;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.login.LoginForm;
 import com.vaadin.flow.component.login.LoginI18n;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Route;
+import com.vaadin.flow.server.VaadinServletRequest;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor.Role;
 import org.chancery.console.form.TypedInput;
+import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.Rows;
 import org.chancery.console.shell.Screen;
+import org.chancery.engine.Actor.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
@@ -31,20 +38,73 @@ public class LoginView extends Screen implements BeforeEnterObserver {
     private static final long serialVersionUID = 1;
 
     private final LoginForm form = new LoginForm();
+    private final Div trouble = new Div();
+    private final transient Passkeys passkeys;
 
-    public LoginView(Environment environment) {
+    /** Why another way than the form let nobody in. */
+    enum Trouble {
+        PASSKEY_NOT_SHOWN,
+        PASSKEY_REFUSED,
+        PASSKEYS_AWAY,
+        PROVIDER_AWAY,
+        PROVIDER_REFUSED,
+        NO_GRANT
+    }
+
+    public LoginView(Environment environment, LoginSettings settings, Passkeys passkeys) {
         super("login.title");
+        this.passkeys = passkeys;
         addClassName("login");
         form.setAction("login");
         form.setForgotPasswordButtonVisible(false);
         form.setI18n(texts("login.wrong.title", t("login.wrong.text")));
-        add(new H1(t("login.title")), form);
+        add(new H1(t("login.title")), trouble, form, otherWays(settings.provider()));
         Paragraph check = new Paragraph(new Anchor("verify", t("login.verify")));
         check.addClassName("hint");
         add(check, new Paragraph(new Anchor("ratings", t("rate.public"))));
         if (environment.acceptsProfiles(Profiles.of("demo"))) {
             add(demo());
         }
+    }
+
+    /** Sends a browser back here. */
+    static void tell(Trouble why, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        response.sendRedirect(request.getContextPath() + "/login?trouble=" + why);
+    }
+
+    private void show(Trouble why) {
+        trouble.removeAll();
+        trouble.add(new Notice(Notice.Kind.PROBLEM, t("login.trouble"), t("login.trouble." + why)));
+    }
+
+    private Div otherWays(LoginSettings.Provider provider) {
+        NativeButton passkey = new NativeButton(t("login.passkey"), click -> askForPasskey());
+        passkey.setId("with-passkey");
+        passkey.addClassName("action");
+        Div ways = new Div(new Paragraph(t("login.or")), passkey);
+        ways.addClassName("other-ways");
+        if (provider.isSet()) {
+            Anchor there = new Anchor(ProviderLogin.THERE.substring(1), t("login.provider", provider.name()));
+            there.setId("with-provider");
+            there.setRouterIgnore(true);
+            there.addClassName("action");
+            ways.add(there);
+        }
+        return ways;
+    }
+
+    private void askForPasskey() {
+        trouble.removeAll();
+        HttpServletRequest request = VaadinServletRequest.getCurrent();
+        PasskeyChallenge asked = passkeys.challenge(request);
+        request.getSession().setAttribute(PasskeyLogin.CHALLENGE, asked);
+        // it answers only if it fails: the session that an answer would go to ends with the log-in
+        getElement()
+                .executeJs(
+                        "return " + OwnPasskeys.SCRIPT
+                                + ".then((passkeys) => passkeys.signIn($0)).then(() => new Promise(() => {}))",
+                        passkeys.request(asked))
+                .then(never -> {}, failure -> show(Trouble.PASSKEY_NOT_SHOWN));
     }
 
     /** Whoever used this tab has left it. */
@@ -56,6 +116,9 @@ public class LoginView extends Screen implements BeforeEnterObserver {
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         var parameters = event.getLocation().getQueryParameters().getParameters();
+        Stream.of(Trouble.values())
+                .filter(why -> parameters.getOrDefault("trouble", List.of()).contains(why.name()))
+                .forEach(this::show);
         form.setError(Stream.of("error", "locked", "busy").anyMatch(parameters::containsKey));
         if (parameters.containsKey("locked")) {
             form.setI18n(texts("login.locked.title", locked(parameters)));

@@ -25,6 +25,9 @@ final class OwnCallersOnly extends OncePerRequestFilter {
     private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH");
     private static final String DEPLOYMENT = "/engine-rest/deployment/create";
 
+    /** Has no body, and Camunda's client for JavaScript names no type for it. */
+    private static final Pattern UNLOCK = Pattern.compile("/engine-rest(/engine/[a-z0-9]+)?/external-task/[^/]+/unlock");
+
     /** What anyone may read and nothing of it depends on who asks, so that other sites may link to it. */
     private static final Pattern PUBLIC = Pattern.compile("/api/(ledger/status|receipts/[^/]+(/later)?)");
 
@@ -49,9 +52,11 @@ final class OwnCallersOnly extends OncePerRequestFilter {
     private static boolean isPublicReading(HttpServletRequest request) {
         return "GET".equals(request.getMethod())
                 && request.getRequestURI().startsWith(request.getContextPath())
-                && PUBLIC.matcher(request.getRequestURI()
-                                .substring(request.getContextPath().length()))
-                        .matches();
+                && PUBLIC.matcher(path(request)).matches();
+    }
+
+    private static String path(HttpServletRequest request) {
+        return request.getRequestURI().substring(request.getContextPath().length());
     }
 
     private static boolean isForeign(HttpServletRequest request) {
@@ -74,7 +79,7 @@ final class OwnCallersOnly extends OncePerRequestFilter {
     private static boolean hasAllowedType(HttpServletRequest request) {
         String given = request.getContentType();
         boolean typed = WRITES.contains(request.getMethod()) || ("DELETE".equals(request.getMethod()) && given != null);
-        if (!typed) {
+        if (!typed || given == null && UNLOCK.matcher(path(request)).matches()) {
             return true;
         }
         try {

@@ -1,17 +1,17 @@
 package org.chancery.console.access;
 
 import com.vaadin.flow.spring.security.VaadinSecurityConfigurer;
+import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import org.chancery.console.shell.Texts;
 import org.chancery.engine.Engine;
-import org.chancery.ledger.Ledger;
-import org.chancery.ledger.LedgerStatus;
-import org.springframework.beans.factory.annotation.Value;
+import org.chancery.engine.Logins.Way;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
@@ -31,7 +31,11 @@ import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.authentication.AnonymousAuthenticationFilter;
+import org.springframework.security.web.authentication.session.ChangeSessionIdAuthenticationStrategy;
+import org.springframework.security.web.authentication.session.SessionAuthenticationException;
+import org.springframework.security.web.authentication.session.SessionAuthenticationStrategy;
 import org.springframework.security.web.authentication.www.BasicAuthenticationFilter;
+import org.springframework.security.web.csrf.CsrfFilter;
 import org.springframework.security.web.header.HeaderWriterFilter;
 import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
 
@@ -70,7 +74,9 @@ public class SecurityRules {
      */
     @Bean
     @Order(1)
-    SecurityFilterChain machineAccess(HttpSecurity http, Texts texts) throws Exception {
+    SecurityFilterChain machineAccess(HttpSecurity http, Texts texts, FailedLogins failed, LoginJournal journal)
+            throws Exception {
+        DoorAnswer door = new DoorAnswer(texts);
         return http.securityMatcher("/engine-rest/**", "/api/**")
                 .authorizeHttpRequests(rules -> rules.requestMatchers(
                                 "/api/ledger/status",
@@ -80,12 +86,25 @@ public class SecurityRules {
                         .permitAll()
                         .anyRequest()
                         .authenticated())
-                .httpBasic(basic -> basic.authenticationEntryPoint(new DoorAnswer(texts)))
+                .httpBasic(basic -> basic.authenticationEntryPoint((request, response, reason) -> {
+                    failed.note(Way.PROGRAM, reason, request);
+                    door.commence(request, response, reason);
+                }))
+                .addFilterAfter(callers(journal), BasicAuthenticationFilter.class)
                 .headers(SecurityRules::keepToTls)
                 .csrf(AbstractHttpConfigurer::disable)
                 .addFilterBefore(new OwnCallersOnly(texts), BasicAuthenticationFilter.class)
                 .sessionManagement(SecurityRules::leaveSessionsAlone)
                 .build();
+    }
+
+    private static Filter callers(LoginJournal journal) {
+        return (request, response, chain) -> {
+            SignedIn.find()
+                    .ifPresent(caller ->
+                            journal.called(caller.account().personId(), ClientNetwork.of(request.getRemoteAddr())));
+            chain.doFilter(request, response);
+        };
     }
 
     /** What anyone may fetch in order to check the log. */
@@ -112,35 +131,29 @@ public class SecurityRules {
                 .build();
     }
 
-    @Bean
-    LoginTickets loginTickets(
-            Engine engine,
-            Accounts accounts,
-            Clock clock,
-            Environment environment,
-            @Value("${server.servlet.session.timeout}") Duration lifetime) {
-        Ledger ledger = engine.ledger();
-        EndedLogins ended = new EndedLogins(
-                ledger.members(),
-                () -> ledger.status().peers().stream()
-                        .map(LedgerStatus.Peer::id)
-                        .toList(),
-                clock,
-                lifetime);
-        boolean demo = environment.acceptsProfiles(Profiles.of("demo"));
-        return new LoginTickets(ledger.cipher(), accounts, ended, clock, lifetime, demo);
-    }
-
     /**
-     * People at the console: form log-in, which outlives the node, a fresh session id after it, CSRF tokens, roles on each
-     * view.
+     * People at the console: a log-in by form, passkey or identity provider, which outlives the node; a fresh session id
+     * after it, CSRF tokens, roles on each view.
      */
     @Bean
     @Order(3)
-    SecurityFilterChain personalAccess(HttpSecurity http, LoginTickets tickets, Engine engine) throws Exception {
+    SecurityFilterChain personalAccess(
+            HttpSecurity http,
+            LoginSettings settings,
+            LoginTickets tickets,
+            OpenLogins open,
+            Passkeys passkeys,
+            FailedLogins failed,
+            Engine engine)
+            throws Exception {
+        LoginJournal journal = failed.journal();
         // no bean of its own, which would stand before everything that is served
-        LastingLogin lasting = new LastingLogin(tickets, () -> engine.catchUp(CATCH_UP));
+        LastingLogin lasting = new LastingLogin(tickets, open, journal, () -> engine.catchUp(CATCH_UP));
+        if (settings.provider().isSet()) {
+            http.addFilterBefore(new ProviderLogin(settings.provider(), lasting, journal), CsrfFilter.class);
+        }
         return http.addFilterBefore(lasting, AnonymousAuthenticationFilter.class)
+                .addFilterBefore(new PasskeyLogin(passkeys, lasting, journal), CsrfFilter.class)
                 .authorizeHttpRequests(
                         rules -> rules.requestMatchers("/receipts/**").authenticated())
                 .with(
@@ -148,8 +161,11 @@ public class SecurityRules {
                         console -> console.loginView(LoginView.class)
                                 .addLogoutHandler(lasting)
                                 .anyRequest(AuthorizeHttpRequestsConfigurer.AuthorizedUrl::authenticated))
-                .formLogin(form -> form.failureHandler(SecurityRules::refused))
-                .sessionManagement(sessions -> sessions.sessionFixation(fixation -> fixation.changeSessionId()))
+                .formLogin(form -> form.failureHandler((request, response, reason) -> {
+                    failed.note(Way.PASSWORD, reason, request);
+                    refused(request, response, reason);
+                }))
+                .sessionManagement(sessions -> sessions.sessionAuthenticationStrategy(afterTheForm(lasting)))
                 .headers(SecurityRules::keepToTls)
                 .headers(SecurityRules::writeFirst)
                 .headers(headers -> headers.referrerPolicy(policy -> policy.policy(ReferrerPolicy.SAME_ORIGIN))
@@ -157,6 +173,18 @@ public class SecurityRules {
                         .frameOptions(HeadersConfigurer.FrameOptionsConfig::deny)
                         .permissionsPolicyHeader(policy -> policy.policy("camera=(), microphone=(), geolocation=()")))
                 .build();
+    }
+
+    /** Spring takes for a log-in, too, a request whose session was closed while it was under way. */
+    static SessionAuthenticationStrategy afterTheForm(LastingLogin lasting) {
+        return (person, request, response) -> {
+            if (!request.getMethod().equals("POST")
+                    || !request.getRequestURI().equals(request.getContextPath() + "/login")) {
+                throw new SessionAuthenticationException("this session has ended");
+            }
+            new ChangeSessionIdAuthenticationStrategy().onAuthentication(person, request, response);
+            lasting.begin((SignedIn) person.getPrincipal(), Optional.empty(), request, response);
+        };
     }
 
     /**

@@ -3,6 +3,7 @@ package org.chancery.console.access;
 import java.util.Collection;
 import java.util.Optional;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Logins.Way;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
@@ -15,9 +16,25 @@ public final class SignedIn implements UserDetails {
     private static final long serialVersionUID = 1;
 
     private final transient Account account;
+    private final Way way;
 
+    /** By their password. */
     SignedIn(Account account) {
+        this(account, Way.PASSWORD);
+    }
+
+    SignedIn(Account account, Way way) {
         this.account = account;
+        this.way = way;
+    }
+
+    Way way() {
+        return way;
+    }
+
+    /** Whether an identity provider vouches for them, see {@link Guests}. */
+    boolean isGuest() {
+        return way == Way.PROVIDER;
     }
 
     public Account account() {

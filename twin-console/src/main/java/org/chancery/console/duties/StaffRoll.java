@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the engine what this node's accounts say: at the start, and within seconds of an account being added or changed,
- * as at a log-in through a provider. It tells only what changed here, so two nodes whose files differ do not correct each
+ * Tells the engine what this node's accounts say: at the start, and within seconds of an account being added or changed.
+ * It tells only what changed here, so two nodes whose files differ do not correct each
  * other for ever.
  */
 public final class StaffRoll implements AutoCloseable {

@@ -50,8 +50,10 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.models", "models", Group.PROCESSES, "diagram", ANALYST, ADMINISTRATOR),
             item("nav.ledger", "ledger", Group.TRUST, "ledger", Role.values()),
             item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),
+            item("nav.logins", "sign-ins", Group.TRUST, "list", AUDITOR, ADMINISTRATOR),
             item("nav.nodes", "nodes", Group.TRUST, "nodes", AUDITOR, ADMINISTRATOR),
             item("nav.shards", "shards", Group.TRUST, "layers", ADMINISTRATOR),
+            item("nav.account", "account", Group.PERSONAL, "key", Role.values()),
             item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()),
             item("nav.ratings", "ratings", Group.TRUST, "star", Role.values()));
 

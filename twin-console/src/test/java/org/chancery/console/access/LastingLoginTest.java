@@ -1,6 +1,8 @@
 package org.chancery.console.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import jakarta.servlet.http.Cookie;
 import java.nio.file.Path;
@@ -19,9 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Logins.Outcome;
+import org.chancery.engine.Logins.Report;
+import org.chancery.engine.Logins.Way;
 import org.chancery.engine.trial.TrialLine;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.LedgerException;
@@ -34,19 +40,21 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.mock.web.MockHttpSession;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.web.authentication.session.SessionAuthenticationException;
 
 /** A person whose node dies, before two nodes of one group. */
 class LastingLoginTest {
 
     private static final Duration LIFETIME = Duration.ofMinutes(30);
+    private static final Duration LONGEST = Duration.ofHours(12);
 
     @TempDir
     Path data;
 
-    private Instant now = Instant.parse("2026-12-18T01:00:00Z");
+    private volatile Instant now = Instant.parse("2026-12-18T01:00:00Z");
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
     private final Sealed cipher = new Sealed();
-    private final Map<String, UnaryOperator<byte[]>> answerers = new HashMap<>();
+    private final Map<String, UnaryOperator<byte[]>> answerers = new ConcurrentHashMap<>();
     private final List<String> waited = new ArrayList<>();
 
     /** What only the group can read. */
@@ -95,18 +103,35 @@ class LastingLoginTest {
         @Override
         public byte[] ask(String member, String topic, byte[] question, Duration patience) {
             byte[] answer = super.ask(member, topic, question, patience);
-            told.complete(null);
+            if (topic.equals("signed-out")) {
+                told.complete(null);
+            }
             return answer;
         }
     }
 
     private final CompletableFuture<Void> told = new CompletableFuture<>();
 
+    private final List<Report> recorded = new ArrayList<>();
+    private final LoginJournal journal = new LoginJournal(recorded::add, "voter", clock);
+    private final Map<String, OpenLogins> open = new HashMap<>();
+    private Guests guests = GuestsTest.guests(GuestsTest.CITIZENS);
+    private int atOnce;
+
     private LastingLogin node(String name, Accounts accounts, boolean demo) {
-        EndedLogins ended = new EndedLogins(
-                Optional.of(new Line(name, answerers, told)), () -> List.of("voter-1", "voter-2"), clock, LIFETIME);
-        return new LastingLogin(
-                new LoginTickets(cipher, accounts, ended, clock, LIFETIME, demo), () -> waited.add(name));
+        OtherNodes others =
+                new OtherNodes(Optional.of(new Line(name, answerers, told)), () -> List.of("voter-1", "voter-2"));
+        EndedLogins ended = new EndedLogins(others, this::endIsRecorded, clock, LIFETIME);
+        LoginTickets tickets = new LoginTickets(
+                cipher, accounts, guests, ended, clock, new LoginTickets.Limits(LIFETIME, LONGEST), demo);
+        open.put(name, new OpenLogins(tickets, others, journal, atOnce));
+        return new LastingLogin(tickets, open.get(name), journal, () -> waited.add(name));
+    }
+
+    private boolean endIsRecorded(UUID login) {
+        return recorded.stream()
+                .flatMap(report -> report.entries().stream())
+                .anyMatch(entry -> entry.login().equals(login.toString()) && entry.outcome() != Outcome.SIGNED_IN);
     }
 
     private Accounts accounts(Account... known) {
@@ -154,12 +179,19 @@ class LastingLoginTest {
                         UsernamePasswordAuthenticationToken.authenticated(person, null, person.getAuthorities()));
     }
 
-    /** Signs in with a password and does something. */
-    private Cookie signedIn(LastingLogin node, Account account, MockHttpSession session) throws Exception {
-        signIn(account);
-        Cookie ticket = ticket(ask(node, "POST", "uidl", session));
-        SecurityContextHolder.clearContext();
-        return ticket;
+    /** Signs in with a password. */
+    private Cookie signedIn(LastingLogin node, Account account, MockHttpSession session) {
+        return signedIn(node, new SignedIn(account), session);
+    }
+
+    private Cookie signedIn(LastingLogin node, SignedIn person, MockHttpSession session) {
+        MockHttpServletRequest request = new MockHttpServletRequest("POST", "/login");
+        request.setSession(session);
+        MockHttpServletResponse response = new MockHttpServletResponse();
+        SecurityRules.afterTheForm(node)
+                .onAuthentication(
+                        UsernamePasswordAuthenticationToken.authenticated(person, null, List.of()), request, response);
+        return ticket(response);
     }
 
     private static Optional<String> whoIsIn(LastingLogin node, Cookie ticket) throws Exception {
@@ -278,6 +310,84 @@ class LastingLoginTest {
         ask(first, "POST", "uidl", left);
         assertThat(left.isInvalid()).isTrue();
         assertThat(SignedIn.find()).isEmpty();
+    }
+
+    @Test
+    void heartbeatsKeepNoSessionAndActsKeepNoneForEver() throws Exception {
+        Account liu = liu("hash", false);
+        LastingLogin node = node("voter-1", accounts(liu), false);
+        MockHttpSession idle = new MockHttpSession();
+        MockHttpSession busy = new MockHttpSession();
+        signedIn(node, liu, idle);
+        Cookie ticket = signedIn(node, liu, busy);
+        Instant end = now.plus(LONGEST);
+        for (now = now.plusSeconds(1200); now.isBefore(end); now = now.plusSeconds(1200)) {
+            signIn(liu);
+            ticket = ticket(ask(node, "POST", "uidl", busy));
+            if (!idle.isInvalid()) {
+                ask(node, "POST", "heartbeat", idle);
+            }
+        }
+        assertThat(idle.isInvalid()).isTrue();
+        now = end.minusSeconds(1);
+        assertThat(whoIsIn(node, ticket)).contains("liu");
+        now = end;
+        assertThat(whoIsIn(node, ticket)).isEmpty();
+        open.get("voter-1").sweep();
+        assertThat(busy.isInvalid()).isTrue();
+    }
+
+    @Test
+    void sessionsAreCountedOverAllNodesAndOneThatWasEndedStaysSoAfterARestart() throws Exception {
+        atOnce = 2;
+        Account liu = liu("hash", false);
+        LastingLogin first = node("voter-1", accounts(liu), false);
+        LastingLogin second = node("voter-2", accounts(liu), false);
+        MockHttpSession oldest = new MockHttpSession();
+        Cookie displaced = signedIn(first, liu, oldest);
+        now = now.plusSeconds(60);
+        Cookie kept = signedIn(first, liu, new MockHttpSession());
+        assertThat(open.get("voter-2").of("p-liu")).hasSize(2);
+        now = now.plusSeconds(60);
+        signedIn(second, liu, new MockHttpSession());
+
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            open.get("voter-1").sweep();
+            journal.round(false);
+            assertThat(oldest.isInvalid()).isTrue();
+            assertThat(recorded.stream().flatMap(report -> report.entries().stream()))
+                    .anyMatch(entry -> entry.outcome() == Outcome.DISPLACED);
+        });
+        LastingLogin restarted = node("voter-1", accounts(liu), false);
+        assertThat(whoIsIn(restarted, displaced)).isEmpty();
+        assertThat(whoIsIn(restarted, kept)).contains("liu");
+    }
+
+    @Test
+    void aRequestWhoseSessionIsClosedUnderItBeginsNoNewLogIn() throws Exception {
+        Account liu = liu("hash", false);
+        LastingLogin node = node("voter-1", accounts(liu), false);
+        signIn(liu);
+        assertThatThrownBy(() -> SecurityRules.afterTheForm(node)
+                        .onAuthentication(
+                                SecurityContextHolder.getContext().getAuthentication(),
+                                new MockHttpServletRequest("POST", "/"),
+                                new MockHttpServletResponse()))
+                .isInstanceOf(SessionAuthenticationException.class);
+        assertThat(ticket(ask(node, "POST", "uidl", new MockHttpSession()))).isNull();
+        assertThat(SignedIn.find()).isEmpty();
+    }
+
+    @Test
+    void aGuestIsKnownToANodeThatNeverSawThemUntilTheGrantsChange() throws Exception {
+        Account guest = guests.account("subject", Map.of("name", "阿依\n古丽")).orElseThrow();
+        Cookie ticket =
+                signedIn(node("voter-1", accounts(), false), new SignedIn(guest, Way.PROVIDER), new MockHttpSession());
+        assertThat(whoIsIn(node("voter-2", accounts(), false), ticket)).isPresent();
+        assertThat(SignedIn.current().account()).isEqualTo(guest);
+        assertThat(SignedIn.current().isGuest()).isTrue();
+        guests = GuestsTest.guests();
+        assertThat(whoIsIn(node("voter-2", accounts(), false), ticket)).isEmpty();
     }
 
     @Test

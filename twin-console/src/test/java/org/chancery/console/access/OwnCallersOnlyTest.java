@@ -73,6 +73,10 @@ class OwnCallersOnlyTest {
             assertThat(status(request)).as(type).isEqualTo(415);
         }
         assertThat(status(request("POST", TASK))).isEqualTo(415);
+        MockHttpServletRequest unlock = request("POST", "/engine-rest/external-task/1/unlock");
+        assertThat(status(unlock)).isEqualTo(200);
+        unlock.addHeader("Origin", "https://elsewhere.example");
+        assertThat(status(unlock)).isEqualTo(403);
         MockHttpServletRequest charset = request("PUT", TASK);
         charset.setContentType("application/json;charset=UTF-8");
         assertThat(status(charset)).isEqualTo(200);

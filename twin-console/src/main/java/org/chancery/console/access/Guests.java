@@ -1,0 +1,128 @@
+package org.chancery.console.access;
+
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.console.access.LoginSettings.Grant;
+import org.chancery.engine.Actor.Role;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Makes accounts of what an identity provider says. They stand in no file and have no password. Their pseudonym follows
+ * from issuer and subject alone (OpenID Connect Core §5.7), so all nodes give the same, and no name that somebody chooses
+ * there leads to an account here.
+ */
+final class Guests {
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /** The whole account travels in a cookie. */
+    private static final int LONGEST_NAME = 80;
+
+    private final LoginSettings.Provider provider;
+
+    /** Stands where the password's hash does: a log-in ends when the settings that it rested on change. */
+    private final String basis;
+
+    Guests(LoginSettings.Provider provider) {
+        this.provider = provider;
+        Stream<String> grants = provider.grants().stream()
+                .map(grant -> List.of(
+                                grant.when(),
+                                new TreeSet<>(grant.roles()),
+                                grant.organisation(),
+                                new TreeSet<>(grant.groups()))
+                        .toString());
+        this.basis = "provider "
+                + Fingerprint.of(Stream.concat(Stream.of(provider.issuer(), provider.clientId()), grants.sorted())
+                        .collect(Collectors.joining("\n")));
+    }
+
+    String pseudonym(String subject) {
+        ByteBuffer hash = ByteBuffer.wrap(Fingerprint.bytes(provider.issuer() + "\n" + subject));
+        return "p-" + new UUID(hash.getLong(), hash.getLong());
+    }
+
+    /**
+     * @param claims of an ID token that was checked
+     * @return empty unless the grants give them a role, and exactly one organisation
+     */
+    Optional<Account> account(String subject, Map<String, Object> claims) {
+        Set<String> held = held(claims);
+        List<Grant> own = grants(held).isEmpty() ? grants(Set.of(Grant.OTHERWISE)) : grants(held);
+        Set<Role> roles = own.stream().flatMap(grant -> grant.roles().stream()).collect(Collectors.toSet());
+        Set<String> groups =
+                own.stream().flatMap(grant -> grant.groups().stream()).collect(Collectors.toSet());
+        List<String> organisations = own.stream()
+                .map(Grant::organisation)
+                .filter(code -> !code.isEmpty())
+                .distinct()
+                .toList();
+        if (roles.isEmpty() || organisations.size() != 1) {
+            return Optional.empty();
+        }
+        String person = pseudonym(subject);
+        return Optional.of(
+                new Account(person, basis, person, names(claims), organisations.getFirst(), roles, groups, false));
+    }
+
+    private List<Grant> grants(Set<String> held) {
+        return provider.grants().stream()
+                .filter(grant -> held.contains(grant.when()))
+                .toList();
+    }
+
+    /** As Keycloak writes them. Roles in other clients of the same realm say nothing here. */
+    private Set<String> held(Map<String, Object> claims) {
+        return Stream.of(
+                        texts("realm:", claims, "realm_access", "roles"),
+                        texts("client:", claims, "resource_access", provider.clientId(), "roles"),
+                        texts("group:", claims, "groups"))
+                .flatMap(each -> each)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> texts(String kind, Map<String, Object> claims, String... path) {
+        Object found = claims;
+        for (String member : path) {
+            found = found instanceof Map<?, ?> members ? members.get(member) : null;
+        }
+        return found instanceof Collection<?> values ? values.stream().map(value -> kind + value) : Stream.empty();
+    }
+
+    private static Map<String, String> names(Map<String, Object> claims) {
+        return Stream.of("name", "preferred_username")
+                .map(claims::get)
+                .filter(name -> name instanceof String text && !text.isBlank())
+                .map(name -> name.toString()
+                        .strip()
+                        .codePoints()
+                        .limit(LONGEST_NAME)
+                        .mapToObj(Character::toString)
+                        .collect(Collectors.joining()))
+                .findFirst()
+                .map(name -> Map.of("und", name))
+                .orElse(Map.of());
+    }
+
+    /** Whether it was made under the settings of now. */
+    boolean holds(Account guest) {
+        return provider.isSet() && guest.passwordHash().equals(basis);
+    }
+
+    /** One line. */
+    static String written(Account guest) {
+        return JSON.writeValueAsString(guest);
+    }
+
+    static Account read(String written) {
+        return JSON.readValue(written, Account.class);
+    }
+}

@@ -1,0 +1,143 @@
+package org.chancery.console.access;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.http.converter.FormHttpMessageConverter;
+import org.springframework.security.authentication.AuthenticationManager;
+import org.springframework.security.authentication.ProviderManager;
+import org.springframework.security.oauth2.client.endpoint.RestClientAuthorizationCodeTokenResponseClient;
+import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
+import org.springframework.security.oauth2.client.oidc.authentication.OidcAuthorizationCodeAuthenticationProvider;
+import org.springframework.security.oauth2.client.oidc.authentication.OidcIdTokenDecoderFactory;
+import org.springframework.security.oauth2.client.oidc.authentication.OidcIdTokenValidator;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.client.registration.ClientRegistrations;
+import org.springframework.security.oauth2.core.ClientAuthenticationMethod;
+import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
+import org.springframework.security.oauth2.core.oidc.user.DefaultOidcUser;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtValidators;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+import org.springframework.web.client.RestTemplate;
+
+/**
+ * The line to an OpenID Connect provider. It is first asked when somebody wants to sign in there, so a node starts without
+ * it; and never waited for long. Safe for use by many threads.
+ */
+final class IdentityProvider {
+
+    static final String NAME = "provider";
+
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final LoginSettings.Provider settings;
+    private final String secret;
+    private final SimpleClientHttpRequestFactory requests = new SimpleClientHttpRequestFactory();
+    private volatile ClientRegistration discovered;
+
+    /** It does not answer, or is not the one that the settings name. */
+    static final class Away extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private Away(String why, Throwable cause) {
+            super(why, cause);
+        }
+    }
+
+    /** @throws UncheckedIOException if the secret cannot be read */
+    IdentityProvider(LoginSettings.Provider settings) {
+        this.settings = settings;
+        this.secret = secret(settings.clientSecretFile());
+        requests.setConnectTimeout(PATIENCE);
+        requests.setReadTimeout(PATIENCE);
+    }
+
+    private static String secret(Path file) {
+        try {
+            return file.toString().isEmpty()
+                    ? ""
+                    : Files.readString(file).lines().findFirst().orElse("").strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException("chancery.login.provider.client-secret-file cannot be read: " + file, e);
+        }
+    }
+
+    /**
+     * OpenID Connect Discovery §4.
+     *
+     * @throws Away until it has answered once
+     */
+    ClientRegistration registration() {
+        if (discovered == null) {
+            try {
+                discovered = discover();
+            } catch (RestClientException | IllegalArgumentException | IllegalStateException e) {
+                throw new Away(e.getMessage(), e);
+            }
+        }
+        return discovered;
+    }
+
+    private ClientRegistration discover() {
+        Map<String, Object> told = RestClient.builder()
+                .requestFactory(requests)
+                .build()
+                .get()
+                .uri(settings.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration")
+                .retrieve()
+                .body(new ParameterizedTypeReference<>() {});
+        if (told == null || !settings.issuer().equals(told.get("issuer"))) {
+            throw new IllegalStateException("it does not call itself " + settings.issuer());
+        }
+        return ClientRegistrations.fromOidcConfiguration(told)
+                .registrationId(NAME)
+                .clientId(settings.clientId())
+                .clientSecret(secret)
+                .clientAuthenticationMethod(
+                        secret.isEmpty()
+                                ? ClientAuthenticationMethod.NONE
+                                : ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
+                .clientSettings(ClientRegistration.ClientSettings.builder()
+                        .requireProofKey(true)
+                        .build())
+                .scope("openid", "profile")
+                .redirectUri("{baseUrl}" + ProviderLogin.BACK)
+                .build();
+    }
+
+    /** Exchanges a code for an ID token and checks that (Core §3.1.3.7); the other tokens are dropped. */
+    AuthenticationManager codes() {
+        RestClientAuthorizationCodeTokenResponseClient tokens = new RestClientAuthorizationCodeTokenResponseClient();
+        tokens.setRestClient(RestClient.builder()
+                .requestFactory(requests)
+                .configureMessageConverters(converters -> converters
+                        .addCustomConverter(new FormHttpMessageConverter())
+                        .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
+                .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+                .build());
+        OidcAuthorizationCodeAuthenticationProvider check = new OidcAuthorizationCodeAuthenticationProvider(
+                tokens, asked -> new DefaultOidcUser(List.of(), asked.getIdToken()));
+        check.setJwtDecoderFactory(this::decoder);
+        return new ProviderManager(check);
+    }
+
+    /** Its keys are fetched for each log-in: one that it has withdrawn counts no more. */
+    private JwtDecoder decoder(ClientRegistration client) {
+        NimbusJwtDecoder decoder = NimbusJwtDecoder.withJwkSetUri(
+                        client.getProviderDetails().getJwkSetUri())
+                .restOperations(new RestTemplate(requests))
+                .build();
+        decoder.setJwtValidator(JwtValidators.createDefaultWithValidators(new OidcIdTokenValidator(client)));
+        decoder.setClaimSetConverter(OidcIdTokenDecoderFactory.createDefaultClaimTypeConverter());
+        return decoder;
+    }
+}

@@ -1,0 +1,128 @@
+package org.chancery.console.access;
+
+import jakarta.servlet.http.HttpSession;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.chancery.engine.Logins.Outcome;
+import org.chancery.engine.Logins.Way;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Who has which sessions. Each node knows its own and asks the others, so it works without a quorum; the sessions of a
+ * node that is away are missing until their browsers come to another one. Safe for use by many threads.
+ */
+public final class OpenLogins {
+
+    private static final String TOPIC = "sessions";
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /** By the container's id: one log-in has several sessions if its cookie was copied. */
+    private final Map<String, Held> here = new ConcurrentHashMap<>();
+
+    private final LoginTickets tickets;
+    private final OtherNodes others;
+    private final LoginJournal journal;
+    private final int atOnce;
+
+    /** @param active to the minute */
+    record Open(UUID login, String person, Way way, String network, Instant began, Instant active) {
+
+        static Open of(LoginTicket ticket, String person, String network) {
+            return new Open(ticket.login(), person, ticket.way(), network, ticket.began(), ticket.active());
+        }
+    }
+
+    private record Held(Open open, LoginTicket ticket, HttpSession session) {}
+
+    /** @param atOnce see {@link LoginSettings#atOnce} */
+    OpenLogins(LoginTickets tickets, OtherNodes others, LoginJournal journal, int atOnce) {
+        this.tickets = tickets;
+        this.others = others;
+        this.journal = journal;
+        this.atOnce = atOnce;
+        others.answer(
+                TOPIC,
+                person -> JSON.writeValueAsBytes(
+                        own(new String(person, StandardCharsets.UTF_8)).toList()));
+    }
+
+    LoginTickets.Limits limits() {
+        return tickets.limits();
+    }
+
+    int atOnce() {
+        return atOnce;
+    }
+
+    /** A ticket was handed out. */
+    void hold(LoginTicket ticket, String person, String network, HttpSession session) {
+        here.put(session.getId(), new Held(Open.of(ticket, person, network), ticket, session));
+    }
+
+    /** On all nodes that answer; the one that was used last comes first. May wait for two seconds. */
+    List<Open> of(String person) {
+        Stream<Open> elsewhere = others.ask(TOPIC, person.getBytes(StandardCharsets.UTF_8), PATIENCE).stream()
+                .flatMap(answer -> answer.join().stream())
+                .flatMap(answer -> Arrays.stream(JSON.readValue(answer, Open[].class)))
+                .filter(open -> !tickets.ended(open.login()));
+        Set<UUID> listed = new HashSet<>();
+        return Stream.concat(own(person), elsewhere)
+                .sorted(Comparator.comparing(Open::active).reversed())
+                .filter(open -> listed.add(open.login()))
+                .toList();
+    }
+
+    private Stream<Open> own(String person) {
+        return here.values().stream()
+                .filter(held -> held.open().person().equals(person) && !tickets.isOver(held.ticket()))
+                .map(Held::open);
+    }
+
+    /** Ends what this person has too many of, now that they have this one. */
+    void makeRoom(String person, UUID newest) {
+        if (atOnce > 0) {
+            of(person).stream()
+                    .filter(open -> !open.login().equals(newest))
+                    .skip(atOnce - 1L)
+                    .forEach(open -> end(open, Outcome.DISPLACED));
+        }
+    }
+
+    /** On all nodes; its next request is refused. */
+    void end(Open session, Outcome how) {
+        if (tickets.end(session.login())) {
+            journal.ended(session, how);
+        }
+    }
+
+    /** Closes the sessions that are over, whose open pages would go on being told of news until they asked something. */
+    void sweep() {
+        here.forEach((id, held) -> {
+            // a session that has another id by now was signed in to anew, and is held under that one
+            if (tickets.isOver(held.ticket())
+                    && here.remove(id, held)
+                    && id.equals(held.session().getId())) {
+                close(held.session());
+            }
+        });
+    }
+
+    static void close(HttpSession session) {
+        try {
+            session.invalidate();
+        } catch (IllegalStateException closedAlready) {
+            // by its own last request, or by the sweep
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package org.chancery.console.access;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.springframework.http.HttpHeaders;
+
+/**
+ * What a browser is asked to have signed, once.
+ *
+ * @param value 32 random bytes in base64url
+ * @param origin at which the browser knows this node; a proxy must hand on the {@code Host} that it was given
+ * @param site the host alone, to which passkeys are bound
+ */
+record PasskeyChallenge(String value, String origin, String site, Instant until) {
+
+    static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private static final SecureRandom CHANCE = new SecureRandom();
+
+    static PasskeyChallenge at(HttpServletRequest request, Instant now) {
+        byte[] value = new byte[32];
+        CHANCE.nextBytes(value);
+        String host = Objects.toString(request.getHeader(HttpHeaders.HOST), request.getServerName());
+        return new PasskeyChallenge(
+                PasskeyChecks.text(value),
+                request.getScheme() + "://" + host,
+                host.replaceFirst(":\\d+$", ""),
+                now.plus(PATIENCE));
+    }
+}

@@ -1,0 +1,148 @@
+package org.chancery.console.access;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Logins;
+import org.chancery.engine.Logins.Passkey;
+import org.chancery.engine.Logins.Use;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Passkeys of the accounts in the file, which every node knows through the engine. One holds at the host at which it was
+ * made, and until the account's password changes: whoever stole that could have added one. Guests have theirs at their
+ * provider, which must be able to shut them out. Safe for use by many threads.
+ */
+public final class Passkeys {
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private final Logins logins;
+    private final Accounts accounts;
+    private final LoginTickets tickets;
+    private final Clock clock;
+
+    /** Made when first needed, so that the console is ready sooner. */
+    private final SingletonSupplier<PasskeyChecks> checks = SingletonSupplier.of(PasskeyChecks::new);
+
+    /** @param basis see {@link LoginTickets#basis} */
+    private record Credential(String site, String basis, PasskeyChecks.Made made) {}
+
+    /**
+     * What became of a passkey that was shown.
+     *
+     * @param owner whose it claims to be, if anybody's
+     * @param use empty unless it lets the owner in
+     */
+    record Attempt(Optional<Account> owner, Optional<Use> use) {
+        static final Attempt NOBODYS = new Attempt(Optional.empty(), Optional.empty());
+    }
+
+    Passkeys(Logins logins, Accounts accounts, LoginTickets tickets, Clock clock) {
+        this.logins = logins;
+        this.accounts = accounts;
+        this.tickets = tickets;
+        this.clock = clock;
+    }
+
+    PasskeyChallenge challenge(HttpServletRequest request) {
+        return PasskeyChallenge.at(request, clock.instant());
+    }
+
+    /** {@code PublicKeyCredentialCreationOptionsJSON}. */
+    String creation(PasskeyChallenge asked, Account person, String product, String name) {
+        List<Map<String, String>> known = of(person).stream()
+                .filter(passkey -> holds(passkey, person))
+                .map(passkey -> Map.of(
+                        "type", "public-key", "id", credential(passkey).made().id()))
+                .toList();
+        List<Map<String, Object>> kinds = PasskeyChecks.ALGORITHMS.stream()
+                .map(number -> Map.<String, Object>of("type", "public-key", "alg", number))
+                .toList();
+        String handle = PasskeyChecks.text(handle(person));
+        return JSON.writeValueAsString(Map.of(
+                "rp", Map.of("id", asked.site(), "name", product),
+                "user", Map.of("id", handle, "name", person.username(), "displayName", name),
+                "challenge", asked.value(),
+                "pubKeyCredParams", kinds,
+                "excludeCredentials", known,
+                "authenticatorSelection",
+                        Map.of("residentKey", "required", "requireResidentKey", true, "userVerification", "required"),
+                "attestation", "none",
+                "timeout", PasskeyChallenge.PATIENCE.toMillis()));
+    }
+
+    /** {@code PublicKeyCredentialRequestOptionsJSON}; it names no credential, so it tells nothing of any account. */
+    String request(PasskeyChallenge asked) {
+        return JSON.writeValueAsString(Map.of(
+                "rpId", asked.site(),
+                "challenge", asked.value(),
+                "userVerification", "required",
+                "timeout", PasskeyChallenge.PATIENCE.toMillis()));
+    }
+
+    /**
+     * @return whether the browser's answer passed, and was kept
+     * @throws EngineException if it could not be kept
+     */
+    boolean add(Account person, String name, PasskeyChallenge asked, String answer) {
+        Optional<PasskeyChecks.Made> made =
+                isTimely(asked) ? checks.obtain().made(asked, answer) : Optional.empty();
+        made.ifPresent(one -> logins.addPasskey(
+                person.actor(),
+                Fingerprint.of(one.id()),
+                name,
+                JSON.writeValueAsString(new Credential(asked.site(), tickets.basis(person), one))));
+        return made.isPresent();
+    }
+
+    /** @throws EngineException if this node cannot read passkeys at present */
+    Attempt check(PasskeyChallenge asked, String answer) {
+        Optional<PasskeyChecks.Shown> shown = isTimely(asked) ? checks.obtain().shown(answer) : Optional.empty();
+        return shown.flatMap(one -> logins.passkey(Fingerprint.of(one.id())))
+                .flatMap(passkey -> accounts.ofFile(passkey.person())
+                        .map(owner -> new Attempt(Optional.of(owner), use(asked, shown.get(), passkey, owner))))
+                .orElse(Attempt.NOBODYS);
+    }
+
+    private Optional<Use> use(PasskeyChallenge asked, PasskeyChecks.Shown shown, Passkey passkey, Account owner) {
+        Credential known = credential(passkey);
+        // the caller says which host this is: without the comparison, what was signed for another one would pass
+        if (!known.site().equals(asked.site()) || !holds(passkey, owner)) {
+            return Optional.empty();
+        }
+        long count = passkey.lastUse().map(Use::count).orElse(0L);
+        return checks.obtain()
+                .proven(asked, shown, known.made(), handle(owner), count)
+                .map(now -> new Use(passkey.id(), clock.instant(), now));
+    }
+
+    List<Passkey> of(Account person) {
+        return logins.passkeys(person.actor());
+    }
+
+    void remove(Account person, Passkey passkey) {
+        logins.removePasskey(person.actor(), passkey.id());
+    }
+
+    /** Whether it still lets its person in. */
+    boolean holds(Passkey passkey, Account person) {
+        return tickets.restsOn(person, credential(passkey).basis());
+    }
+
+    private boolean isTimely(PasskeyChallenge asked) {
+        return clock.instant().isBefore(asked.until());
+    }
+
+    private static Credential credential(Passkey passkey) {
+        return JSON.readValue(passkey.credential(), Credential.class);
+    }
+
+    private static byte[] handle(Account person) {
+        return Fingerprint.bytes("passkeys of " + person.personId());
+    }
+}

@@ -1,0 +1,280 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.CDPSession;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Request;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.RequestOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.chancery.Application;
+import org.chancery.console.access.Account;
+import org.chancery.console.access.Accounts;
+import org.chancery.console.access.People;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Duties;
+import org.chancery.engine.Engine;
+import org.chancery.engine.Logins.Entry;
+import org.chancery.engine.Logins.Outcome;
+import org.chancery.engine.Logins.Seen;
+import org.chancery.engine.Logins.Way;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** A real identity provider, passkeys in Chromium's virtual authenticator, the limits of sessions, and the audit of all. */
+class WaysInIT {
+
+    private static final String SETTING = "--chancery.login.provider.";
+
+    @TempDir
+    static Path folder;
+
+    private static NodeScript provider;
+    private static String issuer;
+    private static ConfigurableApplicationContext application;
+    private static Office office;
+
+    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+
+    @BeforeAll
+    static void open() throws Exception {
+        provider = new NodeScript("provider.js");
+        issuer = provider.heard("at");
+        application = SpringApplication.run(
+                Application.class,
+                "--server.port=0",
+                "--spring.profiles.active=demo",
+                "--chancery.data=" + folder.resolve("data"),
+                "--chancery.login.at-once=2",
+                "--chancery.login.record-each=200ms",
+                SETTING + "issuer=" + issuer,
+                SETTING + "name=Keycloak",
+                SETTING + "client-id=chancery",
+                SETTING + "client-secret-file=" + Files.writeString(folder.resolve("secret"), "only for this test\n"),
+                SETTING + "grants[0].when=realm:clerk",
+                SETTING + "grants[0].roles=CLERK",
+                SETTING + "grants[1].when=group:/amr",
+                SETTING + "grants[1].organisation=amr",
+                SETTING + "grants[1].groups=amr",
+                SETTING + "grants[2].when=client:audit",
+                SETTING + "grants[2].roles=AUDITOR",
+                SETTING + "grants[2].organisation=audit");
+        office = Office.at(application.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
+        Office.awaitRecording(application.getBean(Engine.class));
+    }
+
+    @AfterAll
+    static void close() {
+        Optional.ofNullable(office).ifPresent(Office::close);
+        Optional.ofNullable(application).ifPresent(ConfigurableApplicationContext::close);
+        Optional.ofNullable(provider).ifPresent(NodeScript::close);
+    }
+
+    @AfterEach
+    void goHome() {
+        office.leave();
+        assertThat(gallery.findings()).isEmpty();
+    }
+
+    @Test
+    void aProviderVouchesAndTheSettingsSayForWhat() throws Exception {
+        Page page = office.visitor("zh-CN", ColorScheme.LIGHT, 1280, 800);
+        page.navigate("account");
+        page.locator("#with-provider").click();
+        assertThat(page.locator(".notice")).containsText("身份认证服务没有响应");
+        gallery.look(page, "login-ways", "zh-CN");
+
+        provider.tell(office.address() + "login/provider/back");
+        provider.heard("serving");
+        List<String> returns = new ArrayList<>();
+        page.onRequest(request -> Optional.of(request.url())
+                .filter(url -> url.startsWith(office.address() + "login/provider/back"))
+                .ifPresent(returns::add));
+        atTheProvider(page, "aygul");
+        assertThat(page.locator("h1")).hasText("登录与安全"); // where she wanted to go
+        assertThat(page.locator(".who-name")).hasText("Aygul Tursun");
+        assertThat(page.locator("#passkey-name")).hasCount(0);
+
+        // as at another node, which has no session of hers
+        page.context().clearCookies(new BrowserContext.ClearCookiesOptions().setName("JSESSIONID"));
+        page.reload();
+        assertThat(page.locator("#sessions tbody tr")).hasCount(1);
+        assertThat(page.locator("#sessions tbody")).containsText("身份认证服务");
+        String aygul = recorded(Way.PROVIDER, Outcome.SIGNED_IN).person();
+        assertThat(application.getBean(Accounts.class).byPerson(aygul).map(Account::actor))
+                .contains(new Actor(aygul, "amr", Set.of(Actor.Role.CLERK), Set.of("amr")));
+        assertThat(application.getBean(People.class).name(aygul, Locale.CHINA)).contains("Aygul Tursun");
+        Duties duties = application.getBean(Engine.class).workplace().duties();
+        await("her place on the list of staff")
+                .atMost(Duration.ofMillis((long) Patiently.MILLIS))
+                .until(() -> duties.chart(actor("admin")).toString().contains(aygul));
+
+        signOut(page);
+        page.locator("#with-provider").click();
+        assertThat(page.locator("input[name=who]")).isVisible(); // the next one at this counter is asked
+        page.navigate(returns.getFirst()); // her way back, a second time
+        assertThat(page.locator(".notice")).containsText("无法确认");
+
+        page.context().clearCookies();
+        page.navigate("login");
+        atTheProvider(page, "admin");
+        assertThat(page.locator(".notice")).containsText("未为您指定角色");
+
+        Page auditor = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
+        auditor.navigate("sign-ins");
+        recorded(Way.PROVIDER, Outcome.REFUSED);
+        atTheProvider(auditor, "erkin");
+        assertThat(auditor.locator(".rows")).containsText("Refused");
+        gallery.look(auditor, "logins", "en");
+        auditor.locator(".rows a:has-text('Aygul Tursun')").first().click();
+        assertThat(auditor.locator("tbody td:nth-child(3)")).hasText(new String[] {"Signed out", "Signed in"});
+        auditor.locator(".filters a:has-text('Failures only')").click();
+        assertThat(auditor).hasURL(Pattern.compile("failures=only"));
+        assertThat(auditor.locator(".empty")).isVisible();
+    }
+
+    private static void atTheProvider(Page page, String who) {
+        page.locator("#with-provider").click();
+        page.locator("input[name=who]").fill(who);
+        assertThat(page.url()).startsWith(issuer);
+        page.keyboard().press("Enter");
+    }
+
+    @Test
+    void aPasskeyLetsItsPersonInOnceForEachChallengeUntilItIsRemoved() {
+        Page page = office.person("auditor");
+        CDPSession device = page.context().newCDPSession(page);
+        device.send("WebAuthn.enable");
+        JsonObject options = JsonParser.parseString("""
+                {"options": {"protocol": "ctap2", "transport": "internal", "hasResidentKey": true,
+                  "hasUserVerification": true, "isUserVerified": true}}""").getAsJsonObject();
+        JsonObject authenticator = device.send("WebAuthn.addVirtualAuthenticator", options);
+        page.navigate("account");
+        addPasskey(page, "guessed");
+        assertThat(page.locator("#passkeys .notice")).containsText("密码不正确");
+        addPasskey(page, Office.PASSWORD);
+        assertThat(page.locator("#passkeys .notice")).containsText("通行密钥已添加");
+        addPasskey(page, Office.PASSWORD);
+        assertThat(page.locator("#passkeys .notice")).containsText("此设备上已有");
+
+        signOut(page);
+        JsonObject forged = authenticator.deepCopy();
+        forged.addProperty("isBogusSignature", true);
+        device.send("WebAuthn.setResponseOverrideBits", forged);
+        page.locator("#with-passkey").click();
+        assertThat(page.locator(".notice")).containsText("该通行密钥未被接受");
+        device.send("WebAuthn.setResponseOverrideBits", authenticator);
+        Request shown = page.waitForRequest(
+                "**/login/passkey", () -> page.locator("#with-passkey").click());
+        String answer = shown.postData();
+        assertThat(page.locator(".who-name")).hasText("何静");
+
+        // whoever overheard the answer has a challenge of their own
+        Page thief = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
+        thief.addInitScript("navigator.credentials.get = () => Promise.reject(new Error('has none'))");
+        thief.navigate("login");
+        thief.locator("#with-passkey").click();
+        assertThat(thief.locator(".notice")).containsText("Your device showed no passkey");
+        RequestOptions again = RequestOptions.create()
+                .setHeader("Content-Type", "application/x-www-form-urlencoded")
+                .setData(answer);
+        assertThat(thief.request().post("login/passkey", again).url()).endsWith("trouble=PASSKEY_REFUSED");
+
+        assertThat(recorded(Way.PASSKEY, Outcome.SIGNED_IN).person())
+                .isEqualTo(actor("auditor").personId());
+        recorded(Way.PASSKEY, Outcome.REFUSED);
+        page.navigate("sign-ins");
+        assertThat(page.locator(".rows")).containsText("被拒绝");
+        gallery.look(page, "logins", "zh-CN");
+        page.navigate("account");
+        assertThat(page.locator("#passkeys tbody")).not().containsText("尚未使用");
+        gallery.look(page, "account", "zh-CN");
+        page.getByLabel("移除办公电脑").click();
+        assertThat(page.locator("#passkeys")).containsText("您还没有通行密钥");
+        signOut(page);
+        page.locator("#with-passkey").click();
+        assertThat(page.locator(".notice")).containsText("该通行密钥未被接受");
+    }
+
+    private static void addPasskey(Page page, String password) {
+        page.locator("#passkey-name").fill("办公电脑");
+        page.locator("#passkey-password").fill(password);
+        page.locator("#passkeys .primary").click();
+    }
+
+    @Test
+    void oneSessionTooManyEndsTheOldestAndAPersonEndsTheirOthers() {
+        Page first = office.person("tax");
+        Page second = office.person("tax");
+        Page third = office.person("tax", "en", ColorScheme.LIGHT, 1280, 800);
+        recorded(Way.PASSWORD, Outcome.DISPLACED);
+        isOut(first);
+
+        third.navigate("account");
+        assertThat(third.locator("#sessions tbody tr")).hasCount(2);
+        gallery.look(third, "account", "en");
+        third.locator("#sessions tbody button").click();
+        assertThat(third.locator("#sessions .notice")).containsText("Sessions ended: 1");
+        assertThat(third.locator("#sessions tbody tr")).containsText(new String[] {"This browser"});
+        isOut(second);
+        assertThat(recorded(Way.PASSWORD, Outcome.ENDED).person())
+                .isEqualTo(actor("tax").personId());
+
+        third.navigate("sign-ins");
+        assertThat(third.locator("h1")).isVisible();
+        assertThat(third.locator("h1")).not().hasText("Log-ins");
+    }
+
+    /** In a new tab: the open one may be leaving for the log-in page by itself just now. */
+    private static void isOut(Page page) {
+        Page tab = page.context().newPage();
+        tab.navigate("account");
+        assertThat(tab.locator("#with-passkey")).isVisible();
+    }
+
+    private static void signOut(Page page) {
+        page.locator(".masthead-right > .bare").click();
+        assertThat(page.locator("#with-passkey")).isVisible();
+    }
+
+    private static Actor actor(String name) {
+        return application.getBean(Accounts.class).byName(name).orElseThrow().actor();
+    }
+
+    /** Waits until the ledger has such an entry. */
+    private static Entry recorded(Way way, Outcome outcome) {
+        return await(way + " " + outcome)
+                .atMost(Duration.ofMillis((long) Patiently.MILLIS))
+                .until(
+                        () -> application
+                                .getBean(Engine.class)
+                                .workplace()
+                                .logins()
+                                .entries(actor("auditor"), Optional.empty(), false, 0, 200)
+                                .stream()
+                                .map(Seen::entry)
+                                .filter(entry -> entry.way() == way && entry.outcome() == outcome)
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+}
