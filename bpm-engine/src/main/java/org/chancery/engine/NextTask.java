@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
@@ -19,6 +20,12 @@ import org.chancery.engine.Inboxes.Whose;
 final class NextTask {
 
     private static final int AT_ONCE = 50;
+
+    /**
+     * Tasks that somebody in this process is claiming just now. Without it twenty clerks would all queue for the first
+     * task, then nineteen for the second. It only spares waiting; nothing rests on it.
+     */
+    private static final Set<String> BEING_CLAIMED = ConcurrentHashMap.newKeySet();
 
     private NextTask() {}
 
@@ -50,11 +57,16 @@ final class NextTask {
     }
 
     private static boolean claimed(Inboxes inboxes, Actor actor, Move move) {
+        if (!BEING_CLAIMED.add(move.taskId())) {
+            return false;
+        }
         try {
             inboxes.move(actor, move);
             return true;
         } catch (AlreadyDone | NotPermitted | NotFound anothers) {
             return false;
+        } finally {
+            BEING_CLAIMED.remove(move.taskId());
         }
     }
 }

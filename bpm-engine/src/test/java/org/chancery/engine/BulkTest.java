@@ -7,6 +7,7 @@ import static org.chancery.engine.casework.Workbench.AMR_LI;
 import static org.chancery.engine.casework.Workbench.AMR_WANG;
 import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
 
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -135,6 +136,25 @@ class BulkTest {
             });
         }
         assertThat(got).containsExactlyInAnyOrderElementsOf(tasks);
+    }
+
+    /** As between two nodes: the other one claims it after the list was read. */
+    @Test
+    void whoLosesAClaimGetsTheTaskAfterIt() {
+        List<String> tasks = tasks("26", 2);
+        Inboxes overtaken = (Inboxes) Proxy.newProxyInstance(
+                Inboxes.class.getClassLoader(), new Class<?>[] {Inboxes.class}, (proxy, method, arguments) -> {
+                    if (arguments[1] instanceof Move move) {
+                        engine.tasks().claim(AMR_WANG, tasks.getFirst());
+                        inboxes.move(AMR_LI, move);
+                        return null;
+                    }
+                    return method.invoke(inboxes, arguments);
+                });
+
+        Next next = NextTask.take(overtaken, AMR_LI, ALL.in("26"), "").orElseThrow();
+        assertThat(next.passed()).isEqualTo(1);
+        assertThat(holders("26")).containsExactly("p-wang", "p-li");
     }
 
     @Test

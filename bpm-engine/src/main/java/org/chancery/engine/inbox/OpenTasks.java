@@ -52,9 +52,13 @@ final class OpenTasks {
 
     /** @param part what is wanted of them, as they are after all that was committed here before this call */
     <T> T current(Function<Piles, T> part) {
+        long wanted = gate.map(gated -> gated.held().top()).orElse(Long.MAX_VALUE);
         following.lock();
         try {
-            follow();
+            // Of those who waited here together, the first has read for all.
+            if (seen.below() < wanted || doubted.get() || readUpTo.isPresent()) {
+                follow();
+            }
             while (readUpTo.isPresent()) {
                 readOn();
             }

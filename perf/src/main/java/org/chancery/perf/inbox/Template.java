@@ -73,7 +73,7 @@ final class Template {
         UnaryOperator<String> drawn = old -> new UUID((long) number.hashCode() << 32 | serial, ids.size()).toString();
         for (Row row : rows) {
             Map<String, Object> cells = new LinkedHashMap<>(row.cells());
-            cells.replaceAll((column, value) -> value instanceof String text && !column.matches(".*DEF.*_ID_")
+            cells.replaceAll((column, value) -> value instanceof String text && !column.contains("DEF")
                     ? ID.matcher(text.replace(number, number(serial)))
                             .replaceAll(id -> ids.computeIfAbsent(id.group(), drawn))
                     : value);
