@@ -1,6 +1,7 @@
 package org.chancery.engine.casefile;
 
 import java.sql.Connection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
@@ -9,6 +10,7 @@ import org.chancery.engine.gate.DatabaseAway;
 import org.chancery.engine.gate.GateRefused;
 import org.chancery.engine.gate.NeutralFailure;
 import org.operaton.bpm.engine.OptimisticLockingException;
+import org.operaton.bpm.engine.SuspendedEntityInteractionException;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 
@@ -96,6 +98,9 @@ public final class Transactions {
             }
             if (cause instanceof OptimisticLockingException) {
                 return new EngineException.NotCurrent(thrown);
+            }
+            if (cause instanceof SuspendedEntityInteractionException) {
+                return new EngineException.NotPermitted("case.suspended", Map.of());
             }
             if (cause instanceof NeutralFailure) {
                 return EngineException.Failed.ofWork(thrown);

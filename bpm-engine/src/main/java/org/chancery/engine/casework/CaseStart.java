@@ -29,6 +29,7 @@ import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.identity.Acting;
 import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.model.ProcessFile;
+import org.chancery.engine.operation.ServiceStops;
 import org.chancery.engine.shard.OwnShard;
 import org.chancery.engine.shard.ShardMarks;
 import org.chancery.ledger.PersonKeys;
@@ -77,6 +78,7 @@ final class CaseStart {
         return before.number(once, entered).orElseGet(() -> {
             shard.adoptModels();
             ProcessDefinition definition = models.latest(service);
+            ServiceStops.requireOpen(shard, transactions, service);
             FormSchema form = startForm(definition);
             Map<String, Object> values = input.check(form, entered);
             try {

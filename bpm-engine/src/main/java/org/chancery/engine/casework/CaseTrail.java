@@ -171,7 +171,7 @@ final class CaseTrail {
     private static void put(Map<String, Object> transition, String path, Object value) {
         int dot = path.indexOf('.');
         String outer = dot < 0 ? "" : path.substring(0, dot);
-        Map<String, Object> at = outer.equals("facts") ? transition : within(transition, "decision");
+        Map<String, Object> at = Set.of("facts", "was", "now").contains(outer) ? transition : within(transition, "decision");
         (dot < 0 ? at : within(at, outer)).put(path.substring(dot + 1), value);
     }
 

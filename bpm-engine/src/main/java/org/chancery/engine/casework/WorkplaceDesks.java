@@ -87,7 +87,14 @@ record WorkplaceDesks(
     }
 
     private Operations operations() {
-        return new OperationDesk();
+        PublicGround clear = new PublicGround(keys);
+        OperationDesk desk =
+                new OperationDesk(config, shard, engine, transactions, models.files(), (connection, files, text) -> {
+                    files.forEach(file -> clear.of(connection, file, text));
+                    return PublicGround.inForm(text);
+                });
+        rounds.add(desk.round());
+        return desk;
     }
 
     private Statistics statistics() {

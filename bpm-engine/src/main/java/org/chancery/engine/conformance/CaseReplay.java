@@ -158,7 +158,9 @@ final class CaseReplay {
                 }
             }
             default -> {
-                if (!MOVE_NOTHING.contains(step.type())) {
+                if (Interventions.ORDERS.contains(step.type())) {
+                    Interventions.requireRole(step, findings);
+                } else if (!MOVE_NOTHING.contains(step.type())) {
                     findings.unjudged(step, step.element(), "element-kind", Set.of(step.type()));
                 }
             }

@@ -9,13 +9,24 @@ import java.util.Set;
 import org.chancery.engine.conformance.Node.Kind;
 
 /**
- * What an administrator does to a case past its model: a modification, or a migration to another model. Each is one
+ * What an administrator or a process operator does to a case past its model: a modification, or a migration to another model. Each is one
  * deviation, to be recorded like any other; what follows from it in the same record is judged by what it orders, and from
  * there on the case is judged as always.
  */
 final class Interventions {
 
-    private static final String ADMINISTRATOR = "ADMINISTRATOR";
+    /** Their acts that move no token, and those that give the ground of a modification or a migration. */
+    static final Set<String> ORDERS = Set.of(
+            "retried",
+            "edited",
+            "case-suspended",
+            "case-resumed",
+            "course-changed",
+            "restarted",
+            "version-changed",
+            "batch-item-failed");
+
+    private static final Set<String> ROLES = Set.of("ADMINISTRATOR", "PROCESS_OPERATOR");
 
     private final CaseState state;
     private final RecordNotes notes;
@@ -40,10 +51,14 @@ final class Interventions {
             findings.deviation(step, step.element(), state.ended ? "after-end" : "scope-closed", Map.of());
             return true;
         }
-        if (step.actor().isEmpty() || !step.text("role").equals(ADMINISTRATOR)) {
+        requireRole(step, findings);
+        return step.type().equals("modified") ? modified(step, process.get()) : migrated(step, process.get());
+    }
+
+    static void requireRole(Step step, Findings findings) {
+        if (step.actor().isEmpty() || !ROLES.contains(step.text("role"))) {
             findings.deviation(step, step.element(), "no-administrator", Map.of());
         }
-        return step.type().equals("modified") ? modified(step, process.get()) : migrated(step, process.get());
     }
 
     private boolean modified(Step step, Scope process) {

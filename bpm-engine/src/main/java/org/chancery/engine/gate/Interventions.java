@@ -1,8 +1,8 @@
 package org.chancery.engine.gate;
 
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.identity.Acting;
 import org.operaton.bpm.engine.impl.RuntimeServiceImpl;
@@ -52,12 +52,13 @@ final class Interventions extends RuntimeServiceImpl {
                 .with("role", role());
     }
 
-    /** Only an administrator may; anybody else is told as what they are. */
+    /** Only an administrator or a process operator may; anybody else is told as what they are. */
     private static String role() {
         return Acting.current()
-                .flatMap(actor -> actor.is(Actor.Role.ADMINISTRATOR)
-                        ? Optional.of(Actor.Role.ADMINISTRATOR)
-                        : actor.roles().stream().sorted().findFirst())
+                .flatMap(actor -> Stream.of(Actor.Role.ADMINISTRATOR, Actor.Role.PROCESS_OPERATOR)
+                        .filter(actor::is)
+                        .findFirst()
+                        .or(() -> actor.roles().stream().sorted().findFirst()))
                 .map(Actor.Role::name)
                 .orElse(null);
     }

@@ -42,6 +42,7 @@ public final class DeployedFiles {
     private final Map<String, Map<String, byte[]>> deployments = new ConcurrentHashMap<>();
     private final Map<String, Map<String, byte[]>> definitions = new ConcurrentHashMap<>();
     private final Map<String, ProcessFile> processes = new ConcurrentHashMap<>();
+    private final Map<String, Outline> outlines = new ConcurrentHashMap<>();
     private final Map<String, FormSchema> forms = new ConcurrentHashMap<>();
     private final Map<String, Map<String, String>> texts = new ConcurrentHashMap<>();
 
@@ -51,7 +52,7 @@ public final class DeployedFiles {
 
     /** Rows from which this was read may have been wrong. */
     public void forget() {
-        List.of(deployments, definitions, processes, forms, texts).forEach(Map::clear);
+        List.of(deployments, definitions, processes, outlines, forms, texts).forEach(Map::clear);
     }
 
     /** The process of a definition. */
@@ -69,6 +70,31 @@ public final class DeployedFiles {
             return process;
         } catch (ModelFile.Unreadable e) {
             throw new EngineException.Failed("deployed model cannot be read: " + definition.getResourceName(), e);
+        }
+    }
+
+    /** The steps of a definition, and what steers them. */
+    public Outline outline(String definitionId) {
+        Outline known = outlines.get(definitionId);
+        if (known != null) {
+            return known;
+        }
+        ProcessDefinition definition = repository.getProcessDefinition(definitionId);
+        Map<String, byte[]> deployed = files(definition.getDeploymentId());
+        List<ModelFile> decisions = deployed.keySet().stream()
+                .filter(name -> name.endsWith(".dmn"))
+                .map(name -> model(name, deployed))
+                .toList();
+        Outline outline = Outline.of(model(definition.getResourceName(), deployed), definition.getKey(), decisions);
+        outlines.put(definitionId, outline);
+        return outline;
+    }
+
+    private static ModelFile model(String name, Map<String, byte[]> deployed) {
+        try {
+            return ModelFile.read(name, deployed.get(name));
+        } catch (ModelFile.Unreadable e) {
+            throw new EngineException.Failed("deployed model cannot be read: " + name, e);
         }
     }
 

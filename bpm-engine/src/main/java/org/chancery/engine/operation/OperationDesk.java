@@ -1,6 +1,197 @@
 package org.chancery.engine.operation;
 
+import java.sql.Connection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Cases;
+import org.chancery.engine.EngineConfig;
 import org.chancery.engine.Operations;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.form.FormInput;
+import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.shard.OwnShard;
+import org.operaton.bpm.engine.ProcessEngine;
 
-/** The face of operations. */
-public final class OperationDesk implements Operations {}
+/** The face of operations in one shard: each call checks its actor's role, and is one transaction. */
+public final class OperationDesk implements Operations {
+
+    /** The order of {@link #causes}. */
+    public static final Comparator<Cause> MOST_FIRST =
+            Comparator.comparingLong(Cause::count).reversed().thenComparing(Cause::id);
+
+    /** As many as {@link #batches} lists. */
+    public static final int BATCHES = 100;
+
+    private final EngineConfig config;
+    private final Transactions transactions;
+    private final DeployedFiles files;
+    private final OpenCases cases;
+    private final Incidents incidents;
+    private final Variables variables;
+    private final Moves moves;
+    private final Batches batches;
+    private final BatchWork work;
+
+    public OperationDesk(
+            EngineConfig config,
+            OwnShard shard,
+            ProcessEngine engine,
+            Transactions transactions,
+            DeployedFiles files,
+            ClearText clear) {
+        this.config = config;
+        this.transactions = transactions;
+        this.files = files;
+        this.cases = new OpenCases(engine);
+        this.incidents = new Incidents(engine, clear, config.clock());
+        this.variables = new Variables(cases, files, new FormInput(config.checks()));
+        this.moves = new Moves(cases, files);
+        this.batches = new Batches(shard.name(), cases, files, config.clock());
+        this.work = new BatchWork(transactions, incidents, cases, files, config.clock());
+    }
+
+    /** Takes up batches that wait; for whoever leads. */
+    public Runnable round() {
+        return work;
+    }
+
+    @Override
+    public List<Cause> causes(Actor actor) {
+        return read(actor, connection -> new IncidentTable(connection)
+                .causes().stream().sorted(MOST_FIRST).toList());
+    }
+
+    @Override
+    public List<Incident> incidents(Actor actor, String cause, int limit) {
+        return read(actor, connection -> {
+            IncidentTable table = new IncidentTable(connection);
+            return table.cause(cause)
+                    .map(found -> table.of(found, Math.clamp(limit, 1, Cases.MOST)))
+                    .orElse(List.of());
+        });
+    }
+
+    @Override
+    public Optional<String> trace(Actor actor, String incident) {
+        return read(actor, connection -> incidents.trace(connection, incident));
+    }
+
+    @Override
+    public void note(Actor actor, String cause, String text) {
+        change(actor, Ground.FAULT_SOUGHT, (connection, order) -> incidents.note(connection, order, cause, text));
+    }
+
+    @Override
+    public void retry(Actor actor, String incident, Ground ground) {
+        change(actor, ground, (connection, order) -> incidents.retry(connection, order, incident));
+    }
+
+    @Override
+    public Course course(Actor actor, String caseNumber) {
+        return read(actor, connection -> {
+            CaseFile file = cases.find(connection, caseNumber);
+            MoveRules rules = moves.rules(file);
+            boolean ended = file.endedAt().isPresent();
+            return new Course(
+                    file.definitionId(),
+                    cases.engine()
+                            .getRepositoryService()
+                            .getProcessDefinition(file.definitionId())
+                            .getVersion(),
+                    ended,
+                    cases.isSuspended(file),
+                    rules.tokens(),
+                    ended ? List.of() : rules.targets(),
+                    new IncidentTable(connection).ofCase(file.rootId()),
+                    rules.tokens().isEmpty() ? List.of() : variables.of(file));
+        });
+    }
+
+    @Override
+    public void edit(Actor actor, String caseNumber, String name, String before, String after, Ground ground) {
+        change(actor, ground, (connection, order) -> variables.edit(connection, order, caseNumber, name, before, after));
+    }
+
+    @Override
+    public void modify(Actor actor, String caseNumber, Move move, Ground ground) {
+        change(actor, ground, (connection, order) -> moves.modify(connection, order, caseNumber, move));
+    }
+
+    @Override
+    public void restart(Actor actor, String caseNumber, List<String> seen, Ground ground) {
+        change(actor, ground, (connection, order) -> moves.restart(connection, order, caseNumber, seen));
+    }
+
+    @Override
+    public void suspend(Actor actor, String caseNumber, boolean suspended, Ground ground) {
+        change(actor, ground, (connection, order) -> cases.suspend(connection, order, caseNumber, suspended));
+    }
+
+    @Override
+    public List<Service> services(Actor actor) {
+        return read(actor, connection -> new CaseCounts(connection).services());
+    }
+
+    @Override
+    public void suspendService(Actor actor, String service, boolean suspended, Ground ground) {
+        change(
+                actor,
+                ground,
+                (connection, order) -> ServiceStops.set(
+                        connection, order, service, suspended, config.clock().instant()));
+    }
+
+    @Override
+    public List<Mapping> mappings(Actor actor, Request migration) {
+        return read(actor, connection -> new Migration(connection, cases, files, migration).mappings(connection));
+    }
+
+    @Override
+    public DryRun dryRun(Actor actor, Request request) {
+        return read(actor, connection -> batches.dryRun(connection, request));
+    }
+
+    @Override
+    public void order(Actor actor, String batch, DryRun shown, Ground ground) {
+        change(actor, ground, (connection, order) -> batches.order(connection, order, batch, shown));
+        work.begin();
+    }
+
+    @Override
+    public List<Batch> batches(Actor actor) {
+        return read(actor, connection -> new BatchTable(connection)
+                .newest(BATCHES).stream().map(BatchTable.Kept::batch).toList());
+    }
+
+    @Override
+    public Optional<Batch> batch(Actor actor, String batch) {
+        return read(actor, connection -> new BatchTable(connection).byId(batch).map(BatchTable.Kept::batch));
+    }
+
+    @Override
+    public List<Failure> failures(Actor actor, String batch) {
+        return read(actor, connection -> new BatchTable(connection)
+                .failures(batch).stream().map(BatchTable.Failed::failure).toList());
+    }
+
+    @Override
+    public void steer(Actor actor, String batch, Steering how, Ground ground) {
+        change(actor, ground, (connection, order) -> batches.steer(connection, order, batch, how));
+        work.begin();
+    }
+
+    private <T> T read(Actor actor, Function<Connection, T> question) {
+        Order.role(actor);
+        return transactions.run(question);
+    }
+
+    private void change(Actor actor, Ground ground, BiConsumer<Connection, Order> act) {
+        Order order = Order.of(actor, ground);
+        order.carryOut(transactions, connection -> act.accept(connection, order));
+    }
+}

@@ -103,6 +103,49 @@ create table CH_DEFECTS_NOTICE (
 
 
 -- Operations
+create table CH_CAUSE_NOTE (
+    CAUSE_ varchar(64) not null,
+    TEXT_ varchar(1000) not null,
+    BY_ varchar(64) not null,
+    AT_ bigint not null,
+    primary key (CAUSE_)
+);
+create table CH_SERVICE_STOP (
+    SERVICE_ varchar(255) not null,
+    AT_ bigint not null,
+    primary key (SERVICE_)
+);
+create table CH_BATCH (
+    ID_ varchar(64) not null,
+    ACT_ varchar(16) not null,
+    SUBJECT_ varchar(255) not null,
+    SERVICE_ varchar(255) not null,
+    FROM_ integer not null,
+    TO_ integer not null,
+    RENAMED_ varchar(20000) not null,
+    GROUND_ varchar(32) not null,
+    BY_ varchar(64) not null,
+    ORG_ varchar(64) not null,
+    ROLE_ varchar(32) not null,
+    AT_ bigint not null,
+    STATE_ varchar(16) not null,
+    TOTAL_ bigint not null,
+    DONE_ bigint not null,
+    FAILED_ bigint not null,
+    primary key (ID_)
+);
+create index CH_BATCH_STATE on CH_BATCH (STATE_);
+create table CH_BATCH_ITEM (
+    BATCH_ varchar(64) not null,
+    PLACE_ integer not null,
+    ITEM_ varchar(64) not null,
+    CASE_ varchar(64) not null,
+    STATE_ varchar(16) not null,
+    CODE_ varchar(64),
+    ELEMENT_ varchar(255),
+    primary key (BATCH_, PLACE_)
+);
+create index CH_BATCH_ITEM_STATE on CH_BATCH_ITEM (BATCH_, STATE_, PLACE_);
 
 
 -- Statistics

@@ -1,0 +1,146 @@
+package org.chancery.engine.operation;
+
+import java.sql.Connection;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.Operations.Act;
+import org.chancery.engine.Operations.Failure;
+import org.chancery.engine.Operations.Request;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.gate.Transition;
+import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.operation.BatchTable.Kept;
+import org.chancery.engine.operation.BatchTable.Placed;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Works off the running batches, on a thread of its own so that no other round waits for them. It keeps nothing: an item
+ * is ticked off by the record that does it, so the next leader goes on with just the rest.
+ */
+final class BatchWork implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BatchWork.class);
+    private static final String NOT_DUE = "operation.batch-state";
+    /** Items of one batch, before the next one has its turn. */
+    private static final int TURN = 25;
+
+    private final Transactions transactions;
+    private final Incidents incidents;
+    private final OpenCases cases;
+    private final DeployedFiles files;
+    private final InstantSource clock;
+    private final AtomicBoolean working = new AtomicBoolean();
+
+    BatchWork(
+            Transactions transactions, Incidents incidents, OpenCases cases, DeployedFiles files, InstantSource clock) {
+        this.transactions = transactions;
+        this.incidents = incidents;
+        this.cases = cases;
+        this.files = files;
+        this.clock = clock;
+    }
+
+    /** A round: one short question if there is nothing to do. */
+    @Override
+    public void run() {
+        if (!working.get() && !running().isEmpty()) {
+            begin();
+        }
+    }
+
+    /** Returns at once. */
+    void begin() {
+        if (working.compareAndSet(false, true)) {
+            Thread.ofPlatform().daemon().name("batches").start(this::work);
+        }
+    }
+
+    private List<Kept> running() {
+        return transactions.run(connection -> new BatchTable(connection).running());
+    }
+
+    /** Ends when this node cannot write any more; a later round begins anew. */
+    private void work() {
+        try {
+            boolean any = true;
+            while (any) {
+                any = running().stream().map(this::turn).reduce(false, Boolean::logicalOr);
+            }
+        } catch (EngineException e) {
+            LOG.info("Batches go on later: {}", e.toString());
+        } finally {
+            working.set(false);
+        }
+    }
+
+    /** @return whether an item was ticked off */
+    private boolean turn(Kept kept) {
+        List<Placed> items = transactions.run(
+                connection -> new BatchTable(connection).waiting(kept.batch().id(), TURN));
+        int ticked = 0;
+        while (ticked < items.size() && attempt(kept, items.get(ticked))) {
+            ticked++;
+        }
+        return ticked > 0;
+    }
+
+    /** @return false if the batch was paused or cancelled meanwhile */
+    private boolean attempt(Kept kept, Placed item) {
+        try {
+            kept.order().carryOut(transactions, connection -> {
+                tick(connection, kept, item, Optional.empty());
+                act(connection, kept.order(), kept.batch().request(), item.id());
+            });
+            return true;
+        } catch (EngineException.NotPermitted
+                | EngineException.AlreadyDone
+                | EngineException.NotFound
+                | EngineException.InvalidInput
+                | EngineException.Failed refusal) {
+            return !refusal.code().equals(NOT_DUE) && failed(kept, item, refusal);
+        }
+    }
+
+    private void act(Connection connection, Order order, Request request, String id) {
+        switch (request.act()) {
+            case RETRY -> incidents.retry(connection, order, id);
+            case MIGRATE -> new Migration(connection, cases, files, request).carry(connection, order, id);
+            case SUSPEND, RESUME -> cases.suspend(connection, order, id, request.act() == Act.SUSPEND);
+        }
+    }
+
+    private boolean failed(Kept kept, Placed item, EngineException refusal) {
+        if (refusal instanceof EngineException.Failed) {
+            LOG.warn("Item {} of the batch {} failed", item.place(), kept.batch().id(), refusal);
+        }
+        String element = String.valueOf(refusal.details().getOrDefault("element", ""));
+        kept.order().carryOut(transactions, connection -> {
+            tick(connection, kept, item, Optional.of(new Failure(item.caseNumber(), refusal.code(), element)));
+            Transition told = new Transition("batch-item-failed", clock.instant())
+                    .with("act", kept.batch().request().act().name())
+                    .with("code", refusal.code());
+            // Nothing is added to a case that has ended: its witnesses may have certified it.
+            new CaseTable(connection)
+                    .byNumber(item.caseNumber())
+                    .filter(file -> file.endedAt().isEmpty())
+                    .map(CaseFile::rootId)
+                    .ifPresent(told::of);
+            kept.order().tell(connection, told);
+        });
+        return true;
+    }
+
+    private static void tick(Connection connection, Kept kept, Placed item, Optional<Failure> failure) {
+        if (!new BatchTable(connection).tick(kept.batch().id(), item, failure)) {
+            throw new AlreadyDone(NOT_DUE, Map.of());
+        }
+    }
+}

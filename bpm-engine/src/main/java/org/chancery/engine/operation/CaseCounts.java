@@ -1,0 +1,53 @@
+package org.chancery.engine.operation;
+
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.chancery.engine.Operations.Act;
+import org.chancery.engine.Operations.Request;
+import org.chancery.engine.Operations.Service;
+import org.chancery.engine.Operations.Version;
+import org.chancery.engine.casefile.Sql;
+
+/** Which cases run under which version. */
+record CaseCounts(Connection connection) {
+
+    private static final String RUNNING = " from CH_CASE c join ACT_RU_EXECUTION e on e.ID_ = c.ROOT_ID_";
+    private static final int SUSPENDED = 2;
+
+    /** Every process, by key. */
+    List<Service> services() {
+        Map<String, long[]> counts = new TreeMap<>();
+        Sql.ask(
+                connection,
+                "select e.PROC_DEF_ID_, count(*), sum(case when e.SUSPENSION_STATE_ = " + SUSPENDED
+                        + " then 1 else 0 end)" + RUNNING + " where c.ENDED_AT_ is null group by e.PROC_DEF_ID_",
+                row -> counts.put(row.getString(1), new long[] {row.getLong(2), row.getLong(3)}));
+        Map<String, List<Version>> versions = new TreeMap<>();
+        Sql.ask(connection, "select KEY_, VERSION_, ID_ from ACT_RE_PROCDEF order by VERSION_ desc", row -> {
+            long[] count = counts.getOrDefault(row.getString(3), new long[2]);
+            return versions.computeIfAbsent(row.getString(1), key -> new ArrayList<>())
+                    .add(new Version(row.getInt(2), row.getString(3), count[0], count[1]));
+        });
+        return versions.entrySet().stream()
+                .map(one -> new Service(
+                        one.getKey(), ServiceStops.isStopped(connection, one.getKey()), List.copyOf(one.getValue())))
+                .toList();
+    }
+
+    /** Numbers of the cases that a request about a version reaches, oldest first. */
+    List<String> reachedBy(Request request) {
+        String state = request.act() == Act.MIGRATE
+                ? ""
+                : " and e.SUSPENSION_STATE_ " + (request.act() == Act.RESUME ? "= " : "<> ") + SUSPENDED;
+        return Sql.ask(
+                connection,
+                "select c.NUMBER_" + RUNNING + " join ACT_RE_PROCDEF d on d.ID_ = e.PROC_DEF_ID_"
+                        + " where d.KEY_ = ? and d.VERSION_ = ?" + state + " order by c.STARTED_AT_, c.NUMBER_",
+                row -> row.getString(1),
+                request.subject(),
+                request.from());
+    }
+}

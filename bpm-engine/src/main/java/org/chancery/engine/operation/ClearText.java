@@ -1,0 +1,17 @@
+package org.chancery.engine.operation;
+
+import java.sql.Connection;
+import java.util.List;
+import org.chancery.engine.casefile.CaseFile;
+
+/** Judges a text that is to be kept in clear. */
+@FunctionalInterface
+public interface ClearText {
+
+    /**
+     * @param cases of which it must tell nothing personal; there may be none
+     * @return the text as it is kept
+     * @throws org.chancery.engine.EngineException.InvalidInput if it is unfit
+     */
+    String of(Connection connection, List<CaseFile> cases, String entered);
+}

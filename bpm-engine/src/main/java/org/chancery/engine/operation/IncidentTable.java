@@ -1,0 +1,131 @@
+package org.chancery.engine.operation;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.chancery.engine.Operations.Cause;
+import org.chancery.engine.Operations.Incident;
+import org.chancery.engine.Operations.Note;
+import org.chancery.engine.Operations.Source;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.casefile.Sql;
+
+/** The engine's incidents, without their echoes in calling processes, and the notes on their causes. */
+record IncidentTable(Connection connection) {
+
+    private static final String ELEMENT = "coalesce(i.FAILED_ACTIVITY_ID_, i.ACTIVITY_ID_, '')";
+    private static final String FAILURE = "coalesce(i.INCIDENT_MSG_, '')";
+    private static final String FROM = " from ACT_RU_INCIDENT i join ACT_RE_PROCDEF d on d.ID_ = i.PROC_DEF_ID_";
+    private static final String ORIGINAL = " where i.ID_ = i.ROOT_CAUSE_INCIDENT_ID_";
+
+    /** An incident with its cause's id and its case's root process instance, which is empty before one has begun. */
+    record Stuck(Incident incident, String cause, String root) {}
+
+    /** In no order. */
+    List<Cause> causes() {
+        return Sql.ask(
+                connection,
+                "select KEY_, ELEMENT_, TYPE_, FAILURE_, max(DEFINITION_), count(*), min(AT_), max(AT_) from (select d.KEY_, "
+                        + ELEMENT + " ELEMENT_, i.INCIDENT_TYPE_ TYPE_, " + FAILURE
+                        + " FAILURE_, d.ID_ DEFINITION_, i.INCIDENT_TIMESTAMP_ AT_" + FROM + ORIGINAL
+                        + ") x group by KEY_, ELEMENT_, TYPE_, FAILURE_",
+                row -> new Cause(
+                        cause(row),
+                        row.getString(1),
+                        row.getString(5),
+                        row.getString(2),
+                        source(row),
+                        row.getString(4),
+                        row.getLong(6),
+                        row.getTimestamp(7).toInstant(),
+                        row.getTimestamp(8).toInstant(),
+                        note(cause(row))));
+    }
+
+    Optional<Cause> cause(String id) {
+        return causes().stream().filter(cause -> cause.id().equals(id)).findFirst();
+    }
+
+    /** Oldest first. */
+    List<Incident> of(Cause cause, int limit) {
+        return ask(
+                        "d.KEY_ = ? and " + ELEMENT + " = ? and " + FAILURE + " = ?"
+                                + " order by i.INCIDENT_TIMESTAMP_, i.ID_ fetch first ? rows only",
+                        cause.service(),
+                        cause.element(),
+                        cause.failure(),
+                        limit)
+                .stream()
+                .map(Stuck::incident)
+                .toList();
+    }
+
+    List<Incident> ofCase(String rootId) {
+        return ask("e.ROOT_PROC_INST_ID_ = ?", rootId).stream()
+                .map(Stuck::incident)
+                .sorted(Comparator.comparing(Incident::at))
+                .toList();
+    }
+
+    Optional<Stuck> byId(String id) {
+        return ask("i.CONFIGURATION_ = ?", id).stream().findFirst();
+    }
+
+    private List<Stuck> ask(String condition, Object... values) {
+        return Sql.ask(
+                connection,
+                "select d.KEY_, " + ELEMENT + ", i.INCIDENT_TYPE_, " + FAILURE
+                        + ", i.CONFIGURATION_, c.NUMBER_, i.INCIDENT_TIMESTAMP_, e.ROOT_PROC_INST_ID_" + FROM
+                        + " left join ACT_RU_EXECUTION e on e.ID_ = i.PROC_INST_ID_"
+                        + " left join CH_CASE c on c.ROOT_ID_ = e.ROOT_PROC_INST_ID_" + ORIGINAL + " and " + condition,
+                row -> new Stuck(
+                        new Incident(
+                                row.getString(5),
+                                Objects.toString(row.getString(6), ""),
+                                row.getString(2),
+                                source(row),
+                                row.getTimestamp(7).toInstant()),
+                        cause(row),
+                        Objects.toString(row.getString(8), "")),
+                values);
+    }
+
+    /** From the row's first four columns: the same on every node and in every shard. */
+    private static String cause(ResultSet row) throws SQLException {
+        String all = String.join("\n", row.getString(1), row.getString(2), row.getString(3), row.getString(4));
+        return RecordId.text(UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static Source source(ResultSet row) throws SQLException {
+        return switch (row.getString(3)) {
+            case "failedJob" -> Source.JOB;
+            case "failedExternalTask" -> Source.WORKER;
+            default -> Source.MESSAGE;
+        };
+    }
+
+    private Optional<Note> note(String cause) {
+        return Sql.ask(
+                        connection,
+                        "select TEXT_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?",
+                        row -> new Note(row.getString(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))),
+                        cause)
+                .stream()
+                .findFirst();
+    }
+
+    void note(String cause, Note note) {
+        Object[] values = {note.text(), note.by(), note.at(), cause};
+        if (Sql.change(connection, "update CH_CAUSE_NOTE set TEXT_ = ?, BY_ = ?, AT_ = ? where CAUSE_ = ?", values)
+                == 0) {
+            Sql.change(connection, "insert into CH_CAUSE_NOTE (TEXT_, BY_, AT_, CAUSE_) values (?, ?, ?, ?)", values);
+        }
+    }
+}

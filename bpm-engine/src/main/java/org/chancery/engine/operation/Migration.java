@@ -1,0 +1,191 @@
+package org.chancery.engine.operation;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.Operations.Mapping;
+import org.chancery.engine.Operations.Request;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CaseTransitions;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.model.Outline.Step;
+import org.operaton.bpm.engine.RuntimeService;
+import org.operaton.bpm.engine.impl.bpmn.behavior.ConditionalEventBehavior;
+import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
+import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.operaton.bpm.engine.migration.MigratingProcessInstanceValidationException;
+import org.operaton.bpm.engine.migration.MigrationInstructionBuilder;
+import org.operaton.bpm.engine.migration.MigrationPlan;
+import org.operaton.bpm.engine.migration.MigrationPlanBuilder;
+import org.operaton.bpm.engine.migration.MigrationPlanValidationException;
+
+/**
+ * Takes cases from one version of their service to a newer one. What keeps its id stays what it is; only what is gone
+ * is mapped by hand, and only to what is new. Timers keep their times. To be used within a transaction.
+ */
+final class Migration {
+
+    private final OpenCases cases;
+    private final DeployedFiles files;
+    private final RuntimeService runtime;
+    private final Request request;
+    private final String from;
+    private final String to;
+    private final Map<String, String> alike = new TreeMap<>();
+    private final Map<String, String> mapped = new TreeMap<>();
+
+    /** @throws NotPermitted if the target is not newer, or the request maps what is not to be mapped so */
+    Migration(Connection connection, OpenCases cases, DeployedFiles files, Request request) {
+        if (request.to() <= request.from()) { // an older version may lack a duty
+            throw new NotPermitted("operation.not-newer", Map.of());
+        }
+        this.cases = cases;
+        this.files = files;
+        this.runtime = cases.engine().getRuntimeService();
+        this.request = request;
+        this.from = definition(connection, request.subject(), request.from());
+        this.to = definition(connection, request.subject(), request.to());
+        runtime.createMigrationPlan(from, to)
+                .mapEqualActivities()
+                .updateEventTriggers() // or conditions are left out; only the ids are taken from it
+                .build()
+                .getInstructions()
+                .forEach(one -> alike.put(one.getSourceActivityId(), one.getTargetActivityId()));
+        mapped.putAll(alike);
+        request.renamed().forEach(this::rename);
+    }
+
+    private static String definition(Connection connection, String service, int version) {
+        return Sql.ask(
+                        connection,
+                        "select ID_ from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ = ?",
+                        row -> row.getString(1),
+                        service,
+                        version)
+                .stream()
+                .findFirst()
+                .orElseThrow(() -> new NotFound("definition", service + " " + version));
+    }
+
+    private void rename(String element, String target) {
+        if (!choices(element).contains(target)) {
+            throw new NotPermitted("operation.unfit-mapping", Map.of("element", element));
+        }
+        mapped.put(element, target);
+        if (files.outline(from).steps().get(element).many()) {
+            mapped.put(element + OpenCases.FRAME, target + OpenCases.FRAME);
+        }
+    }
+
+    private List<String> choices(String element) {
+        Map<String, Step> before = files.outline(from).steps();
+        Map<String, Step> after = files.outline(to).steps();
+        Step old = before.get(element);
+        if (old == null || alike.containsKey(element)) {
+            return List.of();
+        }
+        return after.values().stream()
+                .filter(step -> after.containsKey(element) ? step.id().equals(element) : !before.containsKey(step.id()))
+                .filter(step -> step.tag().equals(old.tag()) && step.kind() == old.kind() && step.many() == old.many())
+                .map(Step::id)
+                .toList();
+    }
+
+    /** Each element at which cases stand, by id. */
+    List<Mapping> mappings(Connection connection) {
+        Map<String, Long> standing = new TreeMap<>();
+        Sql.ask(
+                        connection,
+                        "select e.ACT_ID_, count(distinct e.PROC_INST_ID_) from ACT_RU_EXECUTION e"
+                                + " join CH_CASE c on c.ROOT_ID_ = e.PROC_INST_ID_ where e.PROC_DEF_ID_ = ?"
+                                + " and e.ACT_ID_ is not null and e.IS_EVENT_SCOPE_ = false group by e.ACT_ID_",
+                        row -> Map.entry(OpenCases.drawn(row.getString(1)), row.getLong(2)),
+                        from)
+                .forEach(one -> standing.merge(one.getKey(), one.getValue(), Long::sum));
+        return standing.entrySet().stream()
+                .map(one -> new Mapping(
+                        one.getKey(),
+                        one.getValue(),
+                        Optional.ofNullable(mapped.get(one.getKey())),
+                        choices(one.getKey()),
+                        obstacle(one.getKey())))
+                .toList();
+    }
+
+    /** An open task keeps its department, and what the case still owes it owes in the new version, if that has it. */
+    private Optional<String> obstacle(String element) {
+        String target = mapped.get(element);
+        if (target == null) {
+            return Optional.of("operation.unmapped");
+        }
+        if (!groups(from, element).equals(groups(to, target))) {
+            return Optional.of("operation.other-department");
+        }
+        if (target.equals(element)) {
+            return Optional.empty(); // the order of steps is the analyst's
+        }
+        Set<String> still = Moves.ways(files, to).forward(List.of(target));
+        boolean passes = Moves.ways(files, from).owed(List.of(element)).stream()
+                .map(id -> mapped.getOrDefault(id, id))
+                .anyMatch(id -> files.outline(to).steps().containsKey(id) && !still.contains(id));
+        return passes ? Optional.of("operation.mapping-passes") : Optional.empty();
+    }
+
+    private Set<String> groups(String definition, String element) {
+        return files.process(definition).taskGroups().getOrDefault(element, Set.of());
+    }
+
+    /** @throws NotPermitted if one of these elements blocks it, or the engine does not take the plan */
+    MigrationPlan plan(List<String> standing) {
+        standing.forEach(element -> obstacle(element).ifPresent(code -> {
+            throw new NotPermitted(code, Map.of("element", element));
+        }));
+        ProcessDefinitionEntity source =
+                (ProcessDefinitionEntity) cases.engine().getRepositoryService().getProcessDefinition(from);
+        MigrationPlanBuilder plan = runtime.createMigrationPlan(from, to);
+        mapped.forEach((element, target) -> {
+            MigrationInstructionBuilder instruction = plan.mapActivities(element, target);
+            ActivityImpl activity = source.findActivity(element);
+            if (activity != null && activity.getActivityBehavior() instanceof ConditionalEventBehavior) {
+                instruction.updateEventTrigger();
+            }
+        });
+        try {
+            return plan.build();
+        } catch (MigrationPlanValidationException unfit) {
+            String element = unfit.getValidationReport().getInstructionReports().stream()
+                    .map(report -> report.getMigrationInstruction().getSourceActivityId())
+                    .findFirst()
+                    .orElse("");
+            throw new NotPermitted("operation.unfit-mapping", Map.of("element", OpenCases.drawn(element)));
+        }
+    }
+
+    /** One case, with its file. */
+    void carry(Connection connection, Order order, String number) {
+        CaseFile file = cases.take(connection, order, number);
+        if (!file.definitionId().equals(from)) {
+            throw new AlreadyDone("operation.other-version", Map.of());
+        }
+        MigrationPlan plan = plan(cases.tokens(file));
+        order.tell(
+                connection,
+                new CaseTransitions(connection, file.rootId())
+                        .of("version-changed")
+                        .with("from", request.from())
+                        .with("to", request.to()));
+        Sql.change(connection, "update CH_CASE set DEFINITION_ID_ = ? where NUMBER_ = ?", to, number);
+        try {
+            runtime.newMigration(plan).processInstanceIds(file.rootId()).execute();
+        } catch (MigratingProcessInstanceValidationException unfit) {
+            throw new NotPermitted("operation.unfit-case", Map.of());
+        }
+    }
+}

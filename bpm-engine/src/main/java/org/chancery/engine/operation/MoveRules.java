@@ -1,0 +1,80 @@
+package org.chancery.engine.operation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.model.Outline.Kind;
+import org.chancery.engine.model.Outline.Step;
+
+/**
+ * An operator may have a case do again what it did, and leave out work that is broken. What a person, a rule or a clock
+ * has to say stays theirs: so no move goes round a duty, and four eyes are asked for by the tasks as always.
+ *
+ * @param tokens where the case stands, one for each token
+ * @param visited elements that it has entered
+ */
+record MoveRules(Ways ways, List<String> tokens, Set<String> visited) {
+
+    /** Elements before which some move may put a token, in file order. */
+    List<String> targets() {
+        return ways.steps().stream()
+                .map(Step::id)
+                .filter(id -> mayBegin(id, tokens))
+                .toList();
+    }
+
+    /** @throws NotPermitted with the {@code element} that stands in the way */
+    void check(List<String> cancel, List<String> begin) {
+        List<String> gone = tokens.stream().filter(cancel::contains).toList();
+        List<String> staying =
+                tokens.stream().filter(token -> !cancel.contains(token)).toList();
+        List<String> after = Stream.concat(staying.stream(), begin.stream()).toList();
+        if (gone.isEmpty() && begin.isEmpty() || !tokens.containsAll(cancel)) {
+            throw new NotPermitted("operation.no-move", Map.of());
+        }
+        if (after.isEmpty()) {
+            throw new NotPermitted("operation.would-end", Map.of());
+        }
+        refuse("operation.out-of-reach", begin.stream().filter(id -> !mayBegin(id, gone)));
+        Set<String> still = ways.forward(after);
+        refuse("operation.passes-duty", ways.owed(tokens).stream().filter(id -> !still.contains(id)));
+        Set<String> anew = ways.forward(begin);
+        refuse("operation.doubles", staying.stream().filter(id -> anew.contains(id) && !ways.isJoin(id)));
+        // A join counts tokens, not branches: one more would stand in for a branch that is not done.
+        refuse(
+                "operation.doubles",
+                anew.stream().filter(ways::isJoin).filter(join -> leading(begin, join) > leading(gone, join)));
+        refuse(
+                "operation.strands",
+                ways.forward(staying).stream()
+                        .filter(join -> ways.isJoin(join) && leading(gone, join) > 0 && !anew.contains(join)));
+    }
+
+    private boolean mayBegin(String id, List<String> gone) {
+        if (!ways.is(id, Kind.values()) || ways.is(id, Kind.START, Kind.BOUNDARY, Kind.LINK)) {
+            return false;
+        }
+        List<String> others = tokens.stream().filter(token -> !token.equals(id)).toList();
+        boolean behind = ways.forward(List.of(id)).stream().anyMatch(tokens::contains);
+        if (ways.forward(others).contains(id) || !behind && ways.ever(others).contains(id)) {
+            return gone.stream()
+                    .anyMatch(token ->
+                            !token.equals(id) && ways.byLeavingOutWork(token).contains(id));
+        }
+        return (visited.contains(id) || tokens.contains(id)) && !ways.isJoin(id) && !ways.is(id, Kind.END);
+    }
+
+    private long leading(List<String> some, String join) {
+        return some.stream()
+                .filter(token -> ways.forward(List.of(token)).contains(join))
+                .count();
+    }
+
+    private static void refuse(String code, Stream<String> elements) {
+        elements.findFirst().ifPresent(element -> {
+            throw new NotPermitted(code, Map.of("element", element));
+        });
+    }
+}

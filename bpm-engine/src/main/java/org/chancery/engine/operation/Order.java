@@ -1,0 +1,59 @@
+package org.chancery.engine.operation;
+
+import java.sql.Connection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.Operations.Ground;
+import org.chancery.engine.casefile.CaseTransitions;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.gate.Transition;
+import org.chancery.engine.gate.VersionInForce;
+import org.chancery.engine.identity.Acting;
+
+/**
+ * Who orders an act, in which role and why.
+ *
+ * @param batch of which the act is an item
+ */
+record Order(Actor actor, Role role, Ground ground, Optional<String> batch) {
+
+    /** Nodes and witnesses of the release before it know none of these transitions. */
+    private static final int SINCE = 2;
+
+    static Order of(Actor actor, Ground ground) {
+        return new Order(actor, role(actor), ground, Optional.empty());
+    }
+
+    /** @throws NotPermitted unless this person keeps processes running */
+    static Role role(Actor actor) {
+        return Stream.of(Role.ADMINISTRATOR, Role.PROCESS_OPERATOR)
+                .filter(actor::is)
+                .findFirst()
+                .orElseThrow(() -> new NotPermitted("operation.role", Map.of()));
+    }
+
+    /** One transaction in this person's name; again on what it finds then, if it loses a race. */
+    void carryOut(Transactions transactions, Consumer<Connection> act) {
+        Acting.as(
+                actor,
+                () -> transactions.runInTurn(connection -> {
+                    if (VersionInForce.of(connection) < SINCE) {
+                        throw new NotPermitted("nodes.not-upgraded", Map.of("version", String.valueOf(SINCE)));
+                    }
+                    act.accept(connection);
+                    return this;
+                }));
+    }
+
+    /** Adds the act to the running transaction's record. */
+    void tell(Connection connection, Transition act) {
+        CaseTransitions.annotate(
+                connection,
+                act.with("role", role.name()).with("ground", ground.name()).with("batch", batch.orElse(null)));
+    }
+}

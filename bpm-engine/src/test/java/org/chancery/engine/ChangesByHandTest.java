@@ -1,0 +1,235 @@
+package org.chancery.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.chancery.engine.Mending.BPMN;
+import static org.chancery.engine.Mending.OPERATOR;
+import static org.chancery.engine.casework.Workbench.ADMIN;
+import static org.chancery.engine.casework.Workbench.AMR_LI;
+import static org.chancery.engine.casework.Workbench.AMR_WANG;
+import static org.chancery.engine.casework.Workbench.FOUNDER;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.chancery.engine.Operations.Batch;
+import org.chancery.engine.Operations.DryRun;
+import org.chancery.engine.Operations.Failure;
+import org.chancery.engine.Operations.Ground;
+import org.chancery.engine.Operations.Lock;
+import org.chancery.engine.Operations.Mapping;
+import org.chancery.engine.Operations.Move;
+import org.chancery.engine.Operations.Request;
+import org.chancery.engine.Operations.Steering;
+import org.chancery.engine.Operations.Variable;
+import org.chancery.engine.casework.Workbench;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Variables, tokens, suspension and versions, as an operator changes them. */
+@EachDatabase
+class ChangesByHandTest {
+
+    private static final Ground WHY = Ground.DEPARTMENT_ASKED;
+
+    private Mending office;
+    private Operations operations;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        office = new Mending(folder);
+        operations = office.operations();
+    }
+
+    @AfterEach
+    void close() {
+        try (Mending closing = office) {
+            LicenceNode.agrees(closing.engine);
+        }
+    }
+
+    @Test
+    void aValueIsCorrectedWithBeforeAndAfterUnlessItIsSomebodyElses() throws Exception {
+        String number = office.sent();
+        operations.edit(OPERATOR, number, "capital", "5", "7654", Ground.WRONG_VALUE);
+        Cases.Step edited = office.steps(number, "edited").getFirst();
+        assertThat(edited.actor()).isEqualTo(OPERATOR.personId());
+        assertThat(edited.details())
+                .containsEntry("was", Map.of("capital", "5"))
+                .containsEntry("now", Map.of("capital", "7654"))
+                .containsEntry("ground", "WRONG_VALUE");
+        assertThat(new String(office.engine.ledger().leaf(edited.leaf()).publicPart(), StandardCharsets.UTF_8))
+                .doesNotContain("\"7654\"");
+
+        office.refuses("operation.value-changed", () -> operations.edit(ADMIN, number, "capital", "5", "6", WHY));
+        office.refuses("operation.other-type", () -> operations.edit(ADMIN, number, "capital", "7654", "x", WHY));
+        office.refuses("field.min", () -> operations.edit(ADMIN, number, "capital", "7654", "0", WHY));
+        office.refuses("not-found", () -> operations.edit(ADMIN, number, "citizen", "", "Somebody", WHY));
+        office.refuses("operation.role", () -> operations.edit(AMR_LI, number, "capital", "7654", "6", WHY));
+        Actor own = Workbench.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
+        office.refuses("operation.own-case", () -> operations.edit(own, number, "capital", "7654", "6", WHY));
+
+        CyclicBarrier both = new CyclicBarrier(2);
+        try (ExecutorService two = Executors.newFixedThreadPool(2)) {
+            List<Future<String>> race = two.invokeAll(Stream.of("昆仑乳业", "阿勒泰乳业")
+                    .<Callable<String>>map(name -> () -> {
+                        both.await();
+                        operations.edit(OPERATOR, number, "company", "天山乳业", name, WHY);
+                        return name;
+                    })
+                    .toList());
+            assertThat(race)
+                    .filteredOn(one -> one.state() == Future.State.FAILED)
+                    .singleElement()
+                    .satisfies(lost -> assertThat(lost.exceptionNow()).hasMessage("operation.value-changed"));
+            assertThat(race)
+                    .filteredOn(one -> one.state() == Future.State.SUCCESS)
+                    .extracting(Future::resultNow)
+                    .containsExactly(
+                            office.engine.cases().view(OPERATOR, number).summary().title());
+        }
+
+        office.complete(AMR_LI, number);
+        List<Variable> variables = operations.course(OPERATOR, number).variables();
+        assertThat(variables)
+                .filteredOn(variable -> variable.lock().isPresent())
+                .extracting(Variable::name, Variable::value, variable -> variable.lock().get())
+                .containsExactly(
+                        tuple("applicant", "", Lock.RESERVED),
+                        tuple("capital", "7654", Lock.DECIDED),
+                        tuple("caseNumber", "", Lock.RESERVED),
+                        tuple("organisation", "", Lock.RESERVED),
+                        tuple("staff", "3", Lock.STEERS),
+                        tuple("verdict", "yes", Lock.DECIDED));
+        variables.stream()
+                .filter(variable -> variable.lock().isPresent())
+                .forEach(locked -> office.refuses(
+                        "operation.locked", () -> operations.edit(ADMIN, number, locked.name(), locked.value(), "9", WHY)));
+        assertThat(office.remarks()).isEmpty();
+    }
+
+    private void move(Actor who, String number, String from, String to) {
+        operations.modify(who, number, new Move(List.of(from), List.of(from), List.of(to)), WHY);
+    }
+
+    @Test
+    void tokensLeaveOutBrokenWorkAndGoBackButPassNobodysTask() {
+        office.broken.set(true);
+        String number = office.sent();
+        assertThat(operations.course(OPERATOR, number).targets()).containsExactly("send", "review");
+        office.refuses("operation.out-of-reach", () -> move(ADMIN, number, "send", "confirm"));
+        move(OPERATOR, number, "send", "review");
+        assertThat(operations.causes(OPERATOR)).isEmpty();
+        office.refuses("operation.moved-on", () -> move(OPERATOR, number, "send", "review"));
+
+        office.complete(AMR_LI, number);
+        office.refuses("operation.out-of-reach", () -> move(ADMIN, number, "confirm", "pay"));
+        move(OPERATOR, number, "confirm", "review");
+        assertThat(office.tokens(number)).containsExactly("review");
+        office.refuses("operation.out-of-reach", () -> move(ADMIN, number, "review", "confirm"));
+        assertThat(office.steps(number, "course-changed").getLast().details())
+                .containsEntry("stood", List.of("confirm"))
+                .containsEntry("begun", List.of("review"))
+                .containsEntry("role", "PROCESS_OPERATOR");
+
+        office.broken.set(false);
+        operations.restart(OPERATOR, number, List.of("review"), WHY);
+        assertThat(office.tokens(number)).containsExactly("send");
+        office.runJobs();
+        assertThat(office.tokens(number)).containsExactly("review");
+        assertThat(office.remarks()).as("each is one deviation, and no more").containsExactly("modified", "modified", "modified");
+    }
+
+    @Test
+    void whatIsSuspendedStandsStillUntilItIsResumed() throws InterruptedException {
+        String number = office.sent();
+        String task = office.engine.tasks().inbox(AMR_LI, number).getFirst().id();
+        operations.suspend(OPERATOR, number, true, WHY);
+        office.refuses("case.suspended", () -> office.engine.tasks().complete(AMR_LI, task, Map.of("verdict", "yes")));
+        office.refuses("case.suspended", () -> move(OPERATOR, number, "review", "send"));
+        office.refuses("operation.suspended-already", () -> operations.suspend(ADMIN, number, true, WHY));
+
+        String unsent = office.file();
+        operations.suspendService(OPERATOR, "letter", true, WHY);
+        office.deploy(BPMN.replace("Letter", "Newer letter"));
+        office.refuses("case.service-suspended", office::file);
+        DryRun rest = operations.dryRun(OPERATOR, Request.suspension("letter", 1, true));
+        assertThat(rest.items()).extracting(Operations.Item::id).containsExactly(unsent);
+        office.finished(office.order(rest));
+        office.runJobs();
+        assertThat(office.tokens(unsent)).containsExactly("send");
+        assertThat(operations.services(OPERATOR)).singleElement().satisfies(service -> {
+            assertThat(service.suspended()).isTrue();
+            assertThat(service.versions())
+                    .extracting(Operations.Version::number, Operations.Version::open, Operations.Version::suspended)
+                    .containsExactly(tuple(2, 0L, 0L), tuple(1, 2L, 2L));
+        });
+
+        operations.suspendService(OPERATOR, "letter", false, WHY);
+        office.finished(office.order(operations.dryRun(OPERATOR, Request.suspension("letter", 1, false))));
+        office.sent();
+        office.complete(AMR_LI, number);
+        assertThat(office.tokens(unsent)).containsExactly("review");
+        assertThat(office.steps(number, "case-resumed")).hasSize(1);
+        assertThat(office.remarks()).isEmpty();
+    }
+
+    @Test
+    void aMigrationIsPreviewedExactlyBlockedByWhatIsUnmappedAndRepeatedWhereItFailed() throws InterruptedException {
+        List<String> reviewed = List.of(office.sent(), office.sent());
+        office.complete(AMR_LI, reviewed.getLast());
+        String moving = office.sent();
+        String unsent = office.file();
+        office.deploy(BPMN.replace("\"confirm\"", "\"approve\"").replace("\"pay\"", "\"transfer\""));
+        office.file();
+
+        Request bare = Request.migration("letter", 1, 2, Map.of());
+        assertThat(operations.mappings(OPERATOR, bare))
+                .containsExactly(
+                        new Mapping("confirm", 1, Optional.empty(), List.of("approve"), Optional.of("operation.unmapped")),
+                        new Mapping("review", 2, Optional.of("review"), List.of(), Optional.empty()),
+                        new Mapping("send", 1, Optional.of("send"), List.of(), Optional.empty()));
+        office.refuses("operation.unmapped", () -> operations.dryRun(OPERATOR, bare));
+        office.refuses(
+                "operation.unfit-mapping",
+                () -> operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of("review", "approve"))));
+        office.refuses(
+                "operation.not-newer", () -> operations.dryRun(OPERATOR, Request.migration("letter", 2, 1, Map.of())));
+
+        DryRun shown = operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of("confirm", "approve")));
+        assertThat(shown.items()).hasSize(4);
+        office.refuses("operation.unmapped", () -> office.order(new DryRun(bare, shown.items(), 0)));
+        // ordered by the applicant of them all, each item is refused
+        Actor own = Workbench.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
+        String id = "00000000-0000-0000-0000-000000000001";
+        operations.order(own, id, shown, Ground.MODEL_CORRECTED);
+        assertThat(office.finished(id).failed()).isEqualTo(4);
+
+        office.complete(AMR_LI, moving);
+        office.complete(AMR_WANG, moving);
+        operations.steer(OPERATOR, id, Steering.REPEAT, Ground.MODEL_CORRECTED);
+        assertThat(office.finished(id)).extracting(Batch::done, Batch::failed).containsExactly(3L, 1L);
+        assertThat(operations.failures(OPERATOR, id)).containsExactly(new Failure(moving, "operation.unmapped", "pay"));
+        assertThat(operations.course(OPERATOR, moving).version()).isOne();
+
+        String second = operations.services(OPERATOR).getFirst().versions().getFirst().definitionId();
+        assertThat(office.engine.cases().view(FOUNDER, reviewed.getLast()))
+                .extracting(Cases.View::definitionId, Cases.View::tokens)
+                .containsExactly(second, List.of("approve"));
+        office.complete(AMR_WANG, reviewed.getLast());
+        office.runJobs();
+        assertThat(office.tokens(reviewed.getLast())).containsExactly("transfer");
+        assertThat(office.tokens(unsent)).containsExactly("review");
+        assertThat(office.remarks()).containsExactly("migrated", "migrated", "migrated");
+    }
+}

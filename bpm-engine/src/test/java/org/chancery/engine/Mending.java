@@ -1,0 +1,203 @@
+package org.chancery.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.chancery.engine.casework.Workbench.ANALYST;
+import static org.chancery.engine.casework.Workbench.FOUNDER;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.chancery.engine.Operations.Batch;
+import org.chancery.engine.Operations.DryRun;
+import org.chancery.engine.Operations.Ground;
+import org.chancery.engine.Operations.State;
+import org.chancery.engine.casework.Workbench;
+import org.chancery.ledger.Judge;
+import org.chancery.ledger.Judgement;
+import org.operaton.bpm.engine.ManagementService;
+
+/** A node with a tiny service that can be broken: a letter is sent, two clerks look at it in turn, a worker is paid. */
+final class Mending implements AutoCloseable {
+
+    static final Actor OPERATOR = Workbench.person("p-operator", "it", Actor.Role.PROCESS_OPERATOR);
+
+    static final String BPMN = """
+            <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
+              <process id="letter" name="Letter" isExecutable="true">
+                <extensionElements><camunda:properties><camunda:property name="publicFacts" value="staff"/>
+                  </camunda:properties></extensionElements>
+                <startEvent id="applied" camunda:formRef="apply" camunda:formRefBinding="deployment"/>
+                <sequenceFlow id="f1" sourceRef="applied" targetRef="send"/>
+                <serviceTask id="send" camunda:asyncBefore="true" camunda:delegateExpression="${send}">
+                  <extensionElements><camunda:failedJobRetryTimeCycle>R1/PT0S</camunda:failedJobRetryTimeCycle>
+                  </extensionElements></serviceTask>
+                <sequenceFlow id="f2" sourceRef="send" targetRef="review"/>
+                <userTask id="review" camunda:candidateGroups="amr" camunda:formRef="decide"
+                  camunda:formRefBinding="deployment"/>
+                <sequenceFlow id="f3" sourceRef="review" targetRef="confirm"/>
+                <userTask id="confirm" camunda:candidateGroups="amr" camunda:formRef="decide"
+                  camunda:formRefBinding="deployment"/>
+                <sequenceFlow id="f4" sourceRef="confirm" targetRef="pay"/>
+                <serviceTask id="pay" camunda:type="external" camunda:topic="it-pay"/>
+                <sequenceFlow id="f5" sourceRef="pay" targetRef="done"/>
+                <endEvent id="done"/>
+              </process>
+            </definitions>""";
+
+    private static final String APPLY = """
+            {"id":"apply","components":[
+              {"type":"textfield","key":"company","properties":{"privacy":"public","title":"true"}},
+              {"type":"textfield","key":"citizen"},
+              {"type":"number","key":"capital","validate":{"min":1},"properties":{"privacy":"public"}},
+              {"type":"number","key":"staff","properties":{"privacy":"public"}}]}""";
+
+    private static final String DECIDE = """
+            {"id":"decide","components":[
+              {"type":"number","key":"capital","readonly":true,"properties":{"privacy":"public"}},
+              {"type":"textfield","key":"verdict","properties":{"privacy":"public"}}]}""";
+
+    final AtomicBoolean broken = new AtomicBoolean();
+    final LicenceNode node;
+    Engine engine;
+
+    Mending(Path folder) {
+        node = new LicenceNode(folder);
+        start();
+    }
+
+    static ServiceBundle bundle(AtomicBoolean broken) {
+        return new ServiceBundle("letter", files(BPMN), Map.of("send", context -> {
+            if (broken.get()) {
+                throw new IllegalStateException(
+                        "no letter for " + context.personal("citizen").orElse(""));
+            }
+        }));
+    }
+
+    private static Map<String, byte[]> files(String bpmn) {
+        return Workbench.files("letter.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+    }
+
+    /** Without a job executor: jobs run when a test says so. */
+    void start() {
+        engine = EngineNode.start(
+                new EngineConfig("engine-1", node.where(), Clock.systemUTC(), List.of(bundle(broken)), Map.of(), false),
+                node.ledger,
+                node.keys);
+    }
+
+    Operations operations() {
+        return engine.workplace().operations();
+    }
+
+    void deploy(String bpmn) {
+        engine.models().deploy(ANALYST, "letter", files(bpmn));
+    }
+
+    String file() {
+        return engine.cases()
+                .start(
+                        FOUNDER,
+                        "letter",
+                        Map.of("company", "天山乳业", "citizen", "Aygul Tursun", "capital", 5, "staff", 3),
+                        UUID.randomUUID().toString());
+    }
+
+    /** A case at its first task. */
+    String sent() {
+        String number = file();
+        runJobs();
+        return number;
+    }
+
+    /** @return how many of them failed */
+    int runJobs() {
+        ManagementService jobs = ((EngineNode) engine).processEngine().getManagementService();
+        int failed = 0;
+        for (var job : jobs.createJobQuery().executable().active().list()) {
+            try {
+                jobs.executeJob(job.getId());
+            } catch (RuntimeException kept) {
+                failed++;
+            }
+        }
+        return failed;
+    }
+
+    void complete(Actor clerk, String number) {
+        engine.tasks()
+                .complete(clerk, engine.tasks().inbox(clerk, number).getFirst().id(), Map.of("verdict", "yes"));
+    }
+
+    List<String> tokens(String number) {
+        return operations().course(OPERATOR, number).tokens();
+    }
+
+    List<Cases.Step> steps(String number, String type) {
+        return engine.cases().trail(OPERATOR, number).stream()
+                .filter(step -> step.transition().equals(type))
+                .toList();
+    }
+
+    String order(DryRun shown) {
+        String id = UUID.randomUUID().toString();
+        operations().order(OPERATOR, id, shown, Ground.FAULT_MENDED);
+        return id;
+    }
+
+    Batch batch(String id) {
+        return operations().batch(OPERATOR, id).orElseThrow();
+    }
+
+    /** Patient for as long as it gets on. */
+    Batch finished(String id) throws InterruptedException {
+        for (Batch seen = batch(id); seen.state() != State.FINISHED; seen = batch(id)) {
+            Batch before = seen;
+            LicenceNode.until("the batch gets on", () -> !batch(id).equals(before));
+        }
+        return batch(id);
+    }
+
+    /** All that a witness would remark on the whole ledger. */
+    List<String> remarks() {
+        Judge judge = engine.judge();
+        List<String> remarks = new ArrayList<>();
+        for (long leaf = 0; leaf < engine.ledger().head().size(); leaf++) {
+            for (Judgement found : judge.judge(leaf, engine.ledger().leaf(leaf).publicPart())) {
+                if (found instanceof Judgement.Deviation deviation) {
+                    remarks.add(deviation.reason().split("\\W", 2)[0]);
+                } else if (!(found instanceof Judgement.Lawful)) {
+                    remarks.add(found.toString());
+                }
+            }
+        }
+        return remarks;
+    }
+
+    /** Refused with this code, and nothing is recorded. */
+    void refuses(String code, ThrowingCallable act) {
+        long before = engine.ledger().head().size();
+        assertThatThrownBy(act)
+                .isInstanceOfSatisfying(
+                        EngineException.class,
+                        refusal -> assertThat(
+                                        refusal instanceof EngineException.InvalidInput unfit
+                                                ? unfit.problems().getFirst().code()
+                                                : refusal.code())
+                                .as(refusal.toString())
+                                .isEqualTo(code));
+        assertThat(engine.ledger().head().size()).isEqualTo(before);
+    }
+
+    @Override
+    public void close() {
+        engine.close();
+    }
+}

@@ -1,0 +1,80 @@
+package org.chancery.engine.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.model.Outline.Kind;
+import org.chancery.engine.model.Outline.Step;
+import org.chancery.engine.model.ProcessFile.Flow;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A check with a loop for supplements; then a task beside some work, joined; a notice and a timer on the side. */
+class MoveRulesTest {
+
+    private static final String STEPS = "start:START check:WORK complete:CHOICE supplement:TASK fork:PARALLEL"
+            + " approve:TASK print:WORK join:PARALLEL notify:WORK told:END late:TIMER over:END issue:WORK done:END";
+    private static final String FLOWS = "start>check check>complete complete>supplement supplement>check complete>fork"
+            + " fork>approve fork>print fork>notify fork>late approve>join print>join join>issue issue>done"
+            + " notify>told late>over";
+
+    private static List<String> words(String text) {
+        return text == null ? List.of() : List.of(text.split(" "));
+    }
+
+    private static Ways ways() {
+        Map<String, Step> steps = new LinkedHashMap<>();
+        words(STEPS).stream()
+                .map(step -> step.split(":"))
+                .forEach(step -> steps.put(step[0], new Step(step[0], "", Kind.valueOf(step[1]), "p", "", false)));
+        return new Ways(
+                steps,
+                Stream.of(FLOWS.split(" "))
+                        .map(flow -> new Flow(flow, flow.split(">")[0], flow.split(">")[1]))
+                        .toList());
+    }
+
+    /** The case has been everywhere before, so that having been there allows nothing by itself. */
+    @ParameterizedTest(name = "at {0}: cancel {1}, begin {2}: {3}")
+    @CsvSource(delimiter = '|', textBlock = """
+            check              | check              | complete   | allowed
+            check              | check              | fork       | out-of-reach fork
+            supplement         | supplement         | check      | allowed
+            supplement         | supplement         | issue      | out-of-reach issue
+            supplement         | supplement         |            | would-end
+            approve late print | print              | join       | allowed
+            approve late print | print              | issue      | out-of-reach issue
+            approve late print | approve            | join       | out-of-reach join
+            approve late print | approve            |            | passes-duty approve
+            approve late print | approve            | approve    | allowed
+            approve late print | late               |            | passes-duty late
+            approve late print | late               | over       | out-of-reach over
+            approve late print | print              |            | strands join
+            approve late print | approve print      | check      | doubles late
+            approve late print | approve late print | check      | allowed
+            approve join late  |                    | print      | doubles join
+            approve join late  | join               | print      | allowed
+            approve join late  |                    | notify     | allowed
+            approve join late  |                    | approve    | doubles approve
+            issue notify       | notify             |            | allowed
+            issue notify       | check              |            | no-move
+            issue              | issue              | start      | out-of-reach start
+            issue              | issue              | nowhere    | out-of-reach nowhere
+            """)
+    void aMove(String tokens, String cancel, String begin, String expected) {
+        Ways ways = ways();
+        Set<String> everywhere = Set.copyOf(ways.steps().stream().map(Step::id).toList());
+        String answer = "allowed";
+        try {
+            new MoveRules(ways, words(tokens), everywhere).check(words(cancel), words(begin));
+        } catch (EngineException.NotPermitted refusal) {
+            answer = refusal.code().replace("operation.", "") + " " + refusal.details().getOrDefault("element", "");
+        }
+        assertThat(answer.strip()).isEqualTo(expected);
+    }
+}
