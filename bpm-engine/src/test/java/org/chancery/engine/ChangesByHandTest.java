@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -147,7 +148,7 @@ class ChangesByHandTest {
         assertThat(office.tokens(number)).containsExactly("send");
         office.runJobs();
         assertThat(office.tokens(number)).containsExactly("review");
-        assertThat(office.remarks()).as("each is one deviation, and no more").containsExactly("modified", "modified", "modified");
+        assertThat(office.remarks()).as("each is one deviation, and no more").hasSize(3).allMatch(words -> words.contains("was changed by hand:"));
     }
 
     @Test
@@ -230,6 +231,28 @@ class ChangesByHandTest {
         office.runJobs();
         assertThat(office.tokens(reviewed.getLast())).containsExactly("transfer");
         assertThat(office.tokens(unsent)).containsExactly("review");
-        assertThat(office.remarks()).containsExactly("migrated", "migrated", "migrated");
+        assertThat(office.remarks()).hasSize(3).allMatch(words -> words.contains("went over by hand"));
+    }
+
+    @Test
+    void noActLetsTheFirstPairOfEyesBeTheSecond() throws InterruptedException {
+        Actor both = new Actor(
+                AMR_LI.personId(), "amr", Set.of(Actor.Role.CLERK, Actor.Role.PROCESS_OPERATOR), AMR_LI.groups());
+        String number = office.sent();
+        office.complete(both, number);
+        office.refuses("task.four-eyes-course", () -> operations.edit(both, number, "company", "天山乳业", "昆仑", WHY));
+        office.refuses("task.four-eyes-course", () -> operations.restart(both, number, List.of("confirm"), WHY));
+
+        office.deploy(BPMN.replace("\"review\"", "\"examine\""));
+        String id = office.order(operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of())));
+        office.finished(id);
+        assertThat(operations.failures(OPERATOR, id))
+                .containsExactly(new Failure(number, "operation.forgets-hand", "review"));
+
+        office.deploy(BPMN.replace("Letter", "Newer letter"));
+        String task = office.engine.tasks().inbox(AMR_WANG, number).getFirst().id();
+        DryRun third = operations.dryRun(OPERATOR, Request.migration("letter", 1, 3, Map.of()));
+        assertThat(office.finished(office.order(third)).done()).isOne();
+        office.refuses("task.four-eyes", () -> office.engine.tasks().complete(both, task, Map.of("verdict", "yes")));
     }
 }

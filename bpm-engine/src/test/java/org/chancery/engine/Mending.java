@@ -43,7 +43,9 @@ final class Mending implements AutoCloseable {
                   camunda:formRefBinding="deployment"/>
                 <sequenceFlow id="f3" sourceRef="review" targetRef="confirm"/>
                 <userTask id="confirm" camunda:candidateGroups="amr" camunda:formRef="decide"
-                  camunda:formRefBinding="deployment"/>
+                  camunda:formRefBinding="deployment"><extensionElements><camunda:properties>
+                  <camunda:property name="separateFrom" value="review"/></camunda:properties></extensionElements>
+                  </userTask>
                 <sequenceFlow id="f4" sourceRef="confirm" targetRef="pay"/>
                 <serviceTask id="pay" camunda:type="external" camunda:topic="it-pay"/>
                 <sequenceFlow id="f5" sourceRef="pay" targetRef="done"/>
@@ -172,7 +174,7 @@ final class Mending implements AutoCloseable {
         for (long leaf = 0; leaf < engine.ledger().head().size(); leaf++) {
             for (Judgement found : judge.judge(leaf, engine.ledger().leaf(leaf).publicPart())) {
                 if (found instanceof Judgement.Deviation deviation) {
-                    remarks.add(deviation.reason().split("\\W", 2)[0]);
+                    remarks.add(deviation.reason());
                 } else if (!(found instanceof Judgement.Lawful)) {
                     remarks.add(found.toString());
                 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -95,6 +96,27 @@ class ShardedEngineTest {
                 .map(next -> next.row().task().caseNumber())
                 .hasValue(filed.getFirst());
         assertThat(inboxes.counts(AMR_LI, List.of(larch, larch.in("31")))).containsExactly(2, 1);
+    }
+
+    @Test
+    void aBatchAndTheSuspensionOfAServiceReachEveryShard() throws InterruptedException {
+        List<String> filed = List.of(file("rowan 1", "3101"), file("rowan 2", "6501"));
+        Operations operations = engine.workplace().operations();
+        int version = operations.course(ADMIN, filed.getFirst()).version();
+        for (boolean suspended : List.of(true, false)) {
+            operations.suspendService(ADMIN, "leave", suspended, Operations.Ground.MAINTENANCE);
+            if (suspended) {
+                refused(() -> file("rowan 3", "3101"), "case.service-suspended");
+            }
+            Operations.DryRun shown = operations.dryRun(ADMIN, Operations.Request.suspension("leave", version, suspended));
+            String id = UUID.randomUUID().toString();
+            operations.order(ADMIN, id, shown, Operations.Ground.MAINTENANCE);
+            LicenceNode.until(
+                    "the batch is done", () -> operations.batch(ADMIN, id).orElseThrow().state() == Operations.State.FINISHED);
+
+            assertThat(operations.batches(ADMIN).getFirst().done()).isEqualTo(shown.items().size());
+            assertThat(filed).allMatch(number -> operations.course(ADMIN, number).suspended() == suspended);
+        }
     }
 
     @Test

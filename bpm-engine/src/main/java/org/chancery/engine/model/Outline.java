@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.engine.gate.PublicFacts;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
@@ -18,8 +19,9 @@ import org.w3c.dom.Node;
  * @param steps its flow nodes by id, in file order
  * @param steering every word of its conditions, timers, assignments and properties, and of the decisions deployed with
  *     it: more than the variables that they read, never less
+ * @param apart ids of the steps that have to be another person's than some other step
  */
-public record Outline(Map<String, Step> steps, Set<String> steering) {
+public record Outline(Map<String, Step> steps, Set<String> steering, Set<String> apart) {
 
     private static final Pattern WORD = Pattern.compile("(?U)\\w+");
     private static final Set<String> STEERING_TEXTS = Set.of(
@@ -48,7 +50,7 @@ public record Outline(Map<String, Step> steps, Set<String> steering) {
         START,
         END,
         BOUNDARY,
-        /** A person's task. */
+        /** A person's task, or work for which a person answers under four eyes. */
         TASK,
         CALL,
         TIMER,
@@ -78,7 +80,10 @@ public record Outline(Map<String, Step> steps, Set<String> steering) {
                 .findFirst()
                 .orElseThrow();
         Map<String, Step> steps = new LinkedHashMap<>();
-        Bpmn.all(process).forEach(at -> kind(at).ifPresent(kind -> steps.put(at.getAttribute("id"), step(at, kind))));
+        Set<String> apart = apart(process);
+        Bpmn.all(process).forEach(at -> kind(at)
+                .map(kind -> step(at, apart.contains(at.getAttribute("id")) ? Kind.TASK : kind))
+                .ifPresent(step -> steps.put(step.id(), step)));
         Set<String> steering = new HashSet<>();
         Stream.concat(
                         Bpmn.all(process).flatMap(Outline::steering),
@@ -88,7 +93,19 @@ public record Outline(Map<String, Step> steps, Set<String> steering) {
                                 .map(Element::getTextContent))
                 .flatMap(text -> WORD.matcher(text).results().map(MatchResult::group))
                 .forEach(steering::add);
-        return new Outline(steps, steering);
+        return new Outline(steps, steering, apart);
+    }
+
+    private static Set<String> apart(Element process) {
+        Set<String> apart = new HashSet<>();
+        Bpmn.all(process)
+                .filter(at -> Bpmn.isExtension(at, "property"))
+                .filter(at -> SeparationRule.SEPARATE_FROM.equals(at.getAttribute("name")))
+                .forEach(at -> {
+                    apart.add(Bpmn.holderOf(at));
+                    apart.addAll(PublicFacts.names(at.getAttribute("value")));
+                });
+        return apart;
     }
 
     private static Step step(Element at, Kind kind) {

@@ -15,6 +15,7 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTransitions;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.model.Outline.Kind;
 import org.chancery.engine.model.Outline.Step;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.impl.bpmn.behavior.ConditionalEventBehavior;
@@ -168,13 +169,31 @@ final class Migration {
         }
     }
 
+    /** Who did a step is known by its id: under another one, four eyes would no longer bar them. */
+    private void requireKnownHands(CaseFile file, List<String> tokens) {
+        Map<String, Step> before = files.outline(from).steps();
+        Set<String> ahead =
+                Moves.ways(files, to).forward(tokens.stream().map(mapped::get).toList());
+        boolean newBehind =
+                files.outline(to).apart().stream().anyMatch(id -> !before.containsKey(id) && !ahead.contains(id));
+        cases.completed(file).stream()
+                .filter(id -> before.containsKey(id) && before.get(id).kind() == Kind.TASK)
+                .filter(id -> newBehind && !files.outline(to).steps().containsKey(id))
+                .findFirst()
+                .ifPresent(id -> {
+                    throw new NotPermitted("operation.forgets-hand", Map.of("element", id));
+                });
+    }
+
     /** One case, with its file. */
     void carry(Connection connection, Order order, String number) {
         CaseFile file = cases.take(connection, order, number);
         if (!file.definitionId().equals(from)) {
             throw new AlreadyDone("operation.other-version", Map.of());
         }
-        MigrationPlan plan = plan(cases.tokens(file));
+        List<String> tokens = cases.tokens(file);
+        MigrationPlan plan = plan(tokens);
+        requireKnownHands(file, tokens);
         order.tell(
                 connection,
                 new CaseTransitions(connection, file.rootId())

@@ -17,6 +17,15 @@ import org.chancery.engine.model.Outline.Step;
  */
 record MoveRules(Ways ways, List<String> tokens, Set<String> visited) {
 
+    /** Where the case went from its start, or would have gone. */
+    List<String> first() {
+        return ways.steps().stream()
+                .filter(step -> step.kind() == Kind.START && visited.contains(step.id()))
+                .filter(start -> !ways.is(start.parent(), Kind.SUBPROCESS))
+                .flatMap(start -> ways.after(start.id()).stream())
+                .toList();
+    }
+
     /** Elements before which some move may put a token, in file order. */
     List<String> targets() {
         return ways.steps().stream()
@@ -42,10 +51,13 @@ record MoveRules(Ways ways, List<String> tokens, Set<String> visited) {
         refuse("operation.passes-duty", ways.owed(tokens).stream().filter(id -> !still.contains(id)));
         Set<String> anew = ways.forward(begin);
         refuse("operation.doubles", staying.stream().filter(id -> anew.contains(id) && !ways.isJoin(id)));
+        refuse("operation.doubles", begin.stream().filter(id -> !ways.isJoin(id) && leading(begin, id) > 1));
         // A join counts tokens, not branches: one more would stand in for a branch that is not done.
         refuse(
                 "operation.doubles",
-                anew.stream().filter(ways::isJoin).filter(join -> leading(begin, join) > leading(gone, join)));
+                anew.stream()
+                        .filter(join -> ways.isJoin(join) && leading(begin, join) > leading(gone, join))
+                        .filter(join -> leading(after, join) > 1 || !anew.containsAll(ways.before(join))));
         refuse(
                 "operation.strands",
                 ways.forward(staying).stream()
@@ -63,12 +75,12 @@ record MoveRules(Ways ways, List<String> tokens, Set<String> visited) {
                     .anyMatch(token ->
                             !token.equals(id) && ways.byLeavingOutWork(token).contains(id));
         }
-        return (visited.contains(id) || tokens.contains(id)) && !ways.isJoin(id) && !ways.is(id, Kind.END);
+        return (visited.contains(id) || tokens.contains(id) || first().contains(id)) && !ways.isJoin(id) && !ways.is(id, Kind.END);
     }
 
-    private long leading(List<String> some, String join) {
+    private long leading(List<String> some, String to) {
         return some.stream()
-                .filter(token -> ways.forward(List.of(token)).contains(join))
+                .filter(token -> ways.forward(List.of(token)).contains(to))
                 .count();
     }
 

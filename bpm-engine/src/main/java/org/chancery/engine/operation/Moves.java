@@ -35,15 +35,7 @@ record Moves(OpenCases cases, DeployedFiles files) {
         if (file.status() != Status.OPEN && file.status() != Status.SUPPLEMENT_ASKED) {
             throw new NotPermitted("operation.decided", Map.of());
         }
-        Ways ways = ways(files, file.definitionId());
-        List<String> first = ways.steps().stream()
-                .filter(step ->
-                        step.kind() == Outline.Kind.START && step.parent().equals(file.service()))
-                .map(Outline.Step::id)
-                .filter(cases.visited(file)::contains)
-                .flatMap(start -> ways.after(start).stream())
-                .toList();
-        move(connection, order, file, new Move(seen, seen, first), "restarted");
+        move(connection, order, file, new Move(seen, seen, rules(file).first()), "restarted");
     }
 
     private void move(Connection connection, Order order, CaseFile file, Move move, String type) {

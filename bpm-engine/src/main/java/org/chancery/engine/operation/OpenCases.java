@@ -46,7 +46,7 @@ record OpenCases(ProcessEngine engine) {
         return find(connection, number);
     }
 
-    private static ExecutionEntity root(CaseFile file) {
+    static ExecutionEntity root(CaseFile file) {
         return Context.getCommandContext().getExecutionManager().findExecutionById(file.rootId());
     }
 

@@ -23,6 +23,7 @@ import org.chancery.engine.casefile.CaseTransitions;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInput;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.gate.InterventionGuard;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.model.ProcessFile;
 
@@ -55,6 +56,7 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
         if (!text(variable.getValue()).equals(before)) {
             throw new AlreadyDone("operation.value-changed", Map.of());
         }
+        InterventionGuard.ask(OpenCases.root(file)); // who corrects a value has a hand in the case
         Optional<FormField> field = entry(file, name);
         Object value = field.isPresent() ? entered(field.get(), after) : like(variable.getValue(), after);
         if (text(value).equals(before)) {

@@ -55,8 +55,15 @@ final class Ways {
 
     /** Whether it waits for several branches. */
     boolean isJoin(String id) {
-        return is(id, Kind.PARALLEL)
-                && flows.stream().filter(flow -> flow.target().equals(id)).count() > 1;
+        return is(id, Kind.PARALLEL) && before(id).size() > 1;
+    }
+
+    /** From where sequence flows lead to it. */
+    List<String> before(String id) {
+        return flows.stream()
+                .filter(flow -> flow.target().equals(id))
+                .map(Flow::source)
+                .toList();
     }
 
     /** Where its sequence flows lead. */

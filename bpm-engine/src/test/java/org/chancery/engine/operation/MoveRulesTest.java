@@ -61,6 +61,9 @@ class MoveRulesTest {
             approve join late  | join               | print      | allowed
             approve join late  |                    | notify     | allowed
             approve join late  |                    | approve    | doubles approve
+            issue              | issue              | check      | allowed
+            issue              | issue              | print      | doubles join
+            issue              | issue              | check fork | doubles fork
             issue notify       | notify             |            | allowed
             issue notify       | check              |            | no-move
             issue              | issue              | start      | out-of-reach start

@@ -54,6 +54,9 @@ class CaseStanding extends Div {
         Optional.ofNullable(texts.of(view.definitionId(), locale)
                         .get("status." + view.summary().status()))
                 .ifPresent(next -> add(new Paragraph(next)));
+        if (present) {
+            add(OperatorActs.link(view.summary().number()));
+        }
         for (Tasks.Task task : mine) {
             RouterLink link = new RouterLink(
                     getTranslation("case.todo", texts.element(task.definitionId(), task.element(), task.name(), locale)),

@@ -67,12 +67,15 @@ record StepWords(
             case "started" -> elements.tellsBeginning(step.element());
             case "completed", "passed" -> elements.tellsEnd(step.element());
             case "cancelled" -> elements.tellsCancelling(step.element());
-            default -> PLAIN.contains(step.transition());
+            default -> OperatorSteps.tells(step) || PLAIN.contains(step.transition());
         };
     }
 
     /** For any reader: no names of facts, no codes. */
     String plain(Cases.Step step) {
+        if (OperatorSteps.tells(step)) {
+            return told(step, new OperatorSteps(this).more(step));
+        }
         return told(
                 step,
                 switch (step.transition()) {

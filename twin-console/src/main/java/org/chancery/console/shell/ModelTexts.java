@@ -32,7 +32,7 @@ public final class ModelTexts {
     }
 
     /** What the model calls an element, in the user's language or else as its diagram has it; empty if it does not. */
-    Optional<String> named(String definitionId, String element, Locale locale) {
+    public Optional<String> named(String definitionId, String element, Locale locale) {
         return Optional.ofNullable(of(definitionId, locale).get("element." + element))
                 .or(() -> Optional.ofNullable(diagram(definitionId).names().get(element)));
     }

@@ -47,6 +47,9 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.substitutions", "substitutions", Group.PERSONAL, "move", CLERK, SUPERVISOR, ADMINISTRATOR),
             item("nav.organisation", "organisation", Group.SUPERVISION, "people", SUPERVISOR, AUDITOR, ADMINISTRATOR),
             item("nav.deadlines", "deadlines", Group.SUPERVISION, "clock", SUPERVISOR),
+            item("incidents.title", "incidents", Group.PROCESSES, "repair", PROCESS_OPERATOR, ADMINISTRATOR),
+            item("versions.title", "versions", Group.PROCESSES, "move", PROCESS_OPERATOR, ADMINISTRATOR),
+            item("batches.title", "batches", Group.PROCESSES, "list", PROCESS_OPERATOR, ADMINISTRATOR),
             item("nav.models", "models", Group.PROCESSES, "diagram", ANALYST, ADMINISTRATOR),
             item("nav.ledger", "ledger", Group.TRUST, "ledger", Role.values()),
             item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),
@@ -62,7 +65,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
             Map.entry(APPLICANT, "apply"),
             Map.entry(CLERK, "inbox"),
             Map.entry(SUPERVISOR, "figures"),
-            Map.entry(PROCESS_OPERATOR, "cases"),
+            Map.entry(PROCESS_OPERATOR, "incidents"),
             Map.entry(ANALYST, "models"),
             Map.entry(DATA_OFFICER, "erasures"),
             Map.entry(AUDITOR, "audit"));

@@ -1,0 +1,111 @@
+package org.chancery.console.batches;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Section;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.chancery.console.shell.Field;
+import org.chancery.console.shell.Notice;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Operations.Ground;
+
+/** One act of an operator: what it will do, on which ground, and why it was refused. What was entered stays. */
+public class ActForm extends Section {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient Workshop workshop;
+    private final H2 heading;
+    private final Div problem = new Div();
+    private final Div body = new Div();
+    private final Div last = new Div();
+    private final Field ground = Field.choice(
+            "act-ground",
+            getTranslation("act.ground"),
+            getTranslation("act.ground.choose"),
+            Stream.of(Ground.values()).map(Ground::name).toList(),
+            name -> getTranslation("act.ground." + name));
+    private transient Optional<Field> word = Optional.empty();
+    private String wanted = "";
+    private String definitionId = "";
+
+    /**
+     * @param title says the act, on the heading and on the button that does it
+     * @param act may throw an {@link EngineException}; if it does not, the form goes
+     */
+    public ActForm(Workshop workshop, String title, Consumer<Ground> act, Component... content) {
+        this.workshop = workshop;
+        addClassName("act");
+        heading = new H2(title);
+        heading.setId("act-title");
+        heading.getElement().setAttribute("tabindex", "-1");
+        getElement().setAttribute("aria-labelledby", "act-title");
+        NativeButton go = Workshop.action(title, () -> send(act));
+        go.addClassName("primary");
+        body.add(content);
+        Div buttons = new Div(go, Workshop.action(getTranslation("act.leave"), this::leave));
+        add(heading, body, ground, last, problem, Workshop.styled(buttons, "links"));
+    }
+
+    /** For what cannot be taken back: this word has to be typed. */
+    public ActForm confirmedBy(String typed) {
+        wanted = typed;
+        word = Optional.of(Field.line("act-word", getTranslation("act.word", typed), ""));
+        last.add(word.get());
+        return this;
+    }
+
+    /** Refusals name elements of this definition. */
+    public ActForm about(String definition) {
+        definitionId = definition;
+        return this;
+    }
+
+    /** In place of whatever form stood there; the keyboard goes with it, and back when it is left. */
+    public void openIn(Div place) {
+        place.removeAll();
+        place.add(this);
+        heading.getElement().executeJs("window.actOpener = document.activeElement; this.focus()");
+    }
+
+    private void leave() {
+        getUI().ifPresent(ui -> ui.getPage()
+                .executeJs("const back = window.actOpener?.isConnected ? window.actOpener"
+                        + " : Object.assign(document.querySelector('.screen'), {tabIndex: -1}); back.focus()"));
+        removeFromParent();
+    }
+
+    private void send(Consumer<Ground> act) {
+        problem.removeAll();
+        if (ground.value().isEmpty()) {
+            refuse(getTranslation("act.ground.missing"));
+        } else if (word.filter(typed -> !typed.value().equalsIgnoreCase(wanted)).isPresent()) {
+            refuse(getTranslation("act.word.missing", wanted));
+        } else {
+            try {
+                act.accept(Ground.valueOf(ground.value()));
+                leave();
+            } catch (EngineException refusal) {
+                tell(refusal);
+            }
+        }
+    }
+
+    private void tell(EngineException refusal) {
+        if (refusal instanceof EngineException.InvalidInput unfit) {
+            refuse(String.join(" ", workshop.refusals().problems(unfit, getLocale())));
+        } else if (refusal.details().get("element") instanceof String element && !definitionId.isEmpty()) {
+            refuse(workshop.refusal(refusal.code(), definitionId, element, getLocale()));
+        } else {
+            problem.add(workshop.refusals().notice(refusal, getLocale()));
+        }
+    }
+
+    private void refuse(String text) {
+        problem.add(new Notice(Notice.Kind.PROBLEM, getTranslation("act.not-done"), text));
+    }
+}

@@ -1,0 +1,29 @@
+package org.chancery.console.batches;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.dom.Element;
+import org.chancery.engine.Operations.Batch;
+
+/** How far a batch has come, as a bar and in words. */
+class BatchProgress extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private final Element bar = new Element("progress");
+    private final Span words = new Span();
+
+    BatchProgress() {
+        addClassName("batch-progress");
+        bar.setAttribute("aria-label", getTranslation("batch.progress"));
+        getElement().appendChild(bar);
+        add(words);
+    }
+
+    BatchProgress show(Batch batch) {
+        bar.setAttribute("max", String.valueOf(batch.total()));
+        bar.setAttribute("value", String.valueOf(batch.done() + batch.failed()));
+        words.setText(getTranslation("batch.counts", batch.done(), batch.total(), batch.failed()));
+        return this;
+    }
+}

@@ -1,0 +1,57 @@
+package org.chancery.console.cases;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.chancery.engine.Cases;
+
+/** Puts what a process operator did to a case into words: before, after, and on which ground. */
+record OperatorSteps(StepWords words) {
+
+    private static final Set<String> TYPES = Set.of(
+            "retried", "edited", "course-changed", "restarted", "version-changed", "case-suspended", "case-resumed");
+
+    static boolean tells(Cases.Step step) {
+        return TYPES.contains(step.transition());
+    }
+
+    /** What follows the name of the act. */
+    String more(Cases.Step step) {
+        Map<String, Object> details = step.details();
+        String what =
+                switch (step.transition()) {
+                    case "edited" -> edited(details);
+                    case "course-changed", "restarted" ->
+                        translate(
+                                "trail.course",
+                                elements(details.get("stood")),
+                                elements(details.get("cancelled")),
+                                elements(details.get("begun")));
+                    case "version-changed" -> translate("trail.version", details.get("from"), details.get("to"));
+                    default -> "";
+                };
+        return (what + " " + translate("trail.ground", translate("act.ground." + details.get("ground")))).strip();
+    }
+
+    /** The values only to those who may know the field. */
+    private String edited(Map<String, Object> details) {
+        String name = String.valueOf(details.get("name"));
+        String label = words.texts().of(words.definitionId(), words.locale()).getOrDefault("field." + name, name);
+        return details.get("was") instanceof Map<?, ?> was && details.get("now") instanceof Map<?, ?> now
+                ? translate("trail.edited", label, was.get(name), now.get(name))
+                : translate("trail.edited.withheld", label);
+    }
+
+    private String elements(Object ids) {
+        return ids instanceof Collection<?> several && !several.isEmpty()
+                ? several.stream()
+                        .map(id -> words.texts().element(words.definitionId(), id.toString(), "", words.locale()))
+                        .collect(Collectors.joining(translate("list.and")))
+                : "–";
+    }
+
+    private String translate(String key, Object... parameters) {
+        return words.translation().apply(key, parameters);
+    }
+}

@@ -1,0 +1,2 @@
+/** What is stuck, by its cause. */
+package org.chancery.console.incidents;

@@ -1,0 +1,39 @@
+package org.chancery.console.intervention;
+
+import com.vaadin.flow.component.HtmlContainer;
+import com.vaadin.flow.component.Tag;
+import com.vaadin.flow.dom.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Any of a few, as browsers offer it. */
+@Tag("fieldset")
+class Ticks extends HtmlContainer {
+
+    private static final long serialVersionUID = 1;
+
+    private final LinkedHashMap<String, Element> boxes = new LinkedHashMap<>();
+
+    /** @param words what is shown for a value */
+    Ticks(String legend, List<String> values, UnaryOperator<String> words) {
+        addClassName("ticks");
+        getElement().appendChild(new Element("legend").setText(legend));
+        values.stream().distinct().forEach(value -> {
+            Element box = new Element("input").setAttribute("type", "checkbox").setAttribute("value", value);
+            box.addPropertyChangeListener("checked", "change", change -> {});
+            boxes.put(value, box);
+            getElement().appendChild(new Element("label").appendChild(box, Element.createText(words.apply(value))));
+        });
+    }
+
+    void onChange(Runnable listener) {
+        boxes.values().forEach(box -> box.addPropertyChangeListener("checked", change -> listener.run()));
+    }
+
+    List<String> ticked() {
+        return boxes.keySet().stream()
+                .filter(value -> boxes.get(value).getProperty("checked", false))
+                .toList();
+    }
+}

@@ -1,0 +1,2 @@
+/** One case, as a process operator changes it by hand. */
+package org.chancery.console.intervention;
