@@ -120,7 +120,7 @@ class WorkshopIT {
         page.getByText("打印执照").click();
         page.locator("#cause-note").fill("份数填成了文字，正在逐件更正。");
         button("保存备注").click();
-        assertThat(page.locator(".facts").first()).containsText("正在逐件更正");
+        assertThat(page.locator(".workshop .facts").first()).containsText("正在逐件更正");
         button("全部重试：试运行").click();
         assertThat(page.locator(".dry-count")).hasText("3");
         assertThat(page.locator("#act-title")).isFocused();

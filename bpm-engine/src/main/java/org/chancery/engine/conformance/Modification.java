@@ -14,6 +14,9 @@ final class Modification implements Intervention {
     private final Set<String> cancelled;
     private final List<Order> orders = new ArrayList<>();
 
+    /** Elements before or behind which a token waited that it cancelled. */
+    private final Set<String> waited = new TreeSet<>();
+
     Modification(Step step, Scope process) {
         this.process = process;
         this.cancelled = Set.copyOf(elements(step, "cancelled"));
@@ -49,9 +52,17 @@ final class Modification implements Intervention {
     /** What waits to begin is cancelled without a word of its own. */
     void cancelWaiting(CaseState state) {
         state.scopes().stream().filter(this::isOfProcess).forEach(scope -> {
+            scope.tokens.forEach(token -> waited.add(token.target.id()));
+            waited.addAll(scope.leaving.keySet());
+            waited.retainAll(cancelled);
             scope.tokens.removeIf(token -> cancelled.contains(token.target.id()));
             scope.leaving.keySet().removeAll(cancelled);
         });
+    }
+
+    /** Unless it was the only token of its process: then the engine tells, once, of the element as if it were stopped. */
+    boolean tellsOfWaiting(String element) {
+        return waited.remove(element);
     }
 
     private boolean isOfProcess(Scope scope) {

@@ -32,6 +32,9 @@ final class Stops {
             return;
         }
         Optional<Visit> visit = state.visit(step.visit()).or(() -> Optional.ofNullable(notes.gone.get(step.visit())));
+        if (visit.isEmpty() && step.visit().isEmpty() && onlyWaited(step)) {
+            return;
+        }
         if (visit.isEmpty() && step.visit().isEmpty()) {
             visit = begin.apply(step);
             visit.ifPresent(state::open);
@@ -43,6 +46,11 @@ final class Stops {
             state.close(stopped);
             note(step, stopped);
         });
+    }
+
+    private boolean onlyWaited(Step step) {
+        return notes.interventions.stream()
+                .anyMatch(one -> one instanceof Modification modification && modification.tellsOfWaiting(step.node()));
     }
 
     private void note(Step step, Visit visit) {

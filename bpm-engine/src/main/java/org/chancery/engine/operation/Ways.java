@@ -4,12 +4,11 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.model.Outline.Kind;
 import org.chancery.engine.model.Outline.Step;
@@ -133,11 +132,12 @@ final class Ways {
                 .map(Step::id);
     }
 
+    /** The nearest first. */
     private static Set<String> reach(Collection<String> from, Function<String, Stream<String>> next) {
-        Set<String> reached = from.stream().collect(Collectors.toCollection(TreeSet::new));
+        Set<String> reached = new LinkedHashSet<>(from);
         Deque<String> open = new ArrayDeque<>(reached);
         while (!open.isEmpty()) {
-            next.apply(open.pop()).filter(reached::add).forEach(open::push);
+            next.apply(open.remove()).filter(reached::add).forEach(open::add);
         }
         return reached;
     }
