@@ -28,6 +28,10 @@ public record Workshop(Engine engine, ModelTexts texts, Refusals refusals, Peopl
                 .filter(service -> service.key().equals(key))
                 .map(service -> ModelTexts.choose(service.titles(), locale))
                 .findFirst()
+                .or(() -> engine.models().versions().stream()
+                        .filter(version -> version.key().equals(key))
+                        .findFirst()
+                        .map(newest -> texts.of(newest.definitionId(), locale).get("title")))
                 .orElse(key);
     }
 

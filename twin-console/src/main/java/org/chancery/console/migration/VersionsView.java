@@ -82,6 +82,9 @@ public class VersionsView extends Screen implements BeforeEnterObserver {
         Div intake = new Div(
                 Workshop.styled(text(t(service.suspended() ? "versions.closed" : "versions.taking")), "tag"),
                 Workshop.styled(new NativeButton(title, click -> ask(service, name, title)), "link"));
+        // nobody applies for a process that another one starts
+        intake.setVisible(workshop.engine().models().services().stream()
+                .anyMatch(offered -> offered.key().equals(service.key())));
         Section section = new Section(new H2(name), Workshop.styled(intake, "links", "acts"), rows);
         section.getElement().setAttribute("data-service", service.key());
         return section;
