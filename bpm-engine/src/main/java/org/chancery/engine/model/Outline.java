@@ -24,6 +24,8 @@ import org.w3c.dom.Node;
 public record Outline(Map<String, Step> steps, Set<String> steering, Set<String> apart) {
 
     private static final Pattern WORD = Pattern.compile("(?U)\\w+");
+    private static final Set<String> ONLY_SHOWING =
+            Set.of(ProcessFile.WORKER_INPUTS, ProcessFile.WORKER_RESULTS, "inboxColumns");
     private static final Set<String> STEERING_TEXTS = Set.of(
             "conditionExpression",
             "condition",
@@ -159,9 +161,9 @@ public record Outline(Map<String, Step> steps, Set<String> steering, Set<String>
 
     private static Stream<String> steering(Element at) {
         if (Bpmn.isExtension(at, "property")) {
-            boolean ofWorkers = Set.of(ProcessFile.WORKER_INPUTS, ProcessFile.WORKER_RESULTS)
-                    .contains(at.getAttribute("name"));
-            return ofWorkers ? Stream.empty() : Stream.of(at.getAttribute("value"));
+            return ONLY_SHOWING.contains(at.getAttribute("name"))
+                    ? Stream.empty()
+                    : Stream.of(at.getAttribute("value"));
         }
         return STEERING_TEXTS.contains(at.getLocalName())
                 ? Stream.of(at.getTextContent())
