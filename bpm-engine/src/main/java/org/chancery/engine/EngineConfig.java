@@ -21,6 +21,7 @@ import org.chancery.ledger.NodeKey;
  * @param keptIn folder for what belongs to the database and is no part of it; empty for that of an H2 database, or none
  * @param snapshotEach leaves from one snapshot of the state to the next; alike on all nodes of a cluster
  * @param channels through which notices are sent while this node leads
+ * @param documents which may be attached to cases
  */
 public record EngineConfig(
         String nodeId,
@@ -32,7 +33,8 @@ public record EngineConfig(
         Optional<NodeKey> recordKey,
         Optional<Path> keptIn,
         long snapshotEach,
-        List<NoticeChannel> channels) {
+        List<NoticeChannel> channels,
+        DocumentRules documents) {
 
     private static final long SNAPSHOT_EACH = 10_000;
 
@@ -50,34 +52,40 @@ public record EngineConfig(
             List<ServiceBundle> services,
             Map<String, FieldCheck> checks,
             boolean runJobs) {
-        this(nodeId, database, clock, services, checks, runJobs, Optional.empty(), Optional.empty(), SNAPSHOT_EACH, List.of());
+        this(nodeId, database, clock, services, checks, runJobs, Optional.empty(), Optional.empty(), SNAPSHOT_EACH, List.of(), DocumentRules.USUAL);
     }
 
     /** The same node, that signs its records with this key. */
     public EngineConfig signingRecordsWith(NodeKey key) {
         return new EngineConfig(
-                nodeId, database, clock, services, checks, runJobs, Optional.of(key), keptIn, snapshotEach, channels);
+                nodeId, database, clock, services, checks, runJobs, Optional.of(key), keptIn, snapshotEach, channels, documents);
     }
 
     /** The same node under another name. */
     public EngineConfig named(String other) {
-        return new EngineConfig(other, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, channels);
+        return new EngineConfig(other, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, channels, documents);
     }
 
     /** The same node, that keeps in this folder what belongs to its database. */
     public EngineConfig keepingIn(Path folder) {
         return new EngineConfig(
-                nodeId, database, clock, services, checks, runJobs, recordKey, Optional.of(folder), snapshotEach, channels);
+                nodeId, database, clock, services, checks, runJobs, recordKey, Optional.of(folder), snapshotEach, channels, documents);
     }
 
     /** The same node, that takes a snapshot each time the ledger has so many leaves more; for trials. */
     public EngineConfig snapshottingEach(long leaves) {
-        return new EngineConfig(nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, leaves, channels);
+        return new EngineConfig(nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, leaves, channels, documents);
     }
 
     /** The same node, that sends notices through these channels. */
     public EngineConfig notifying(List<NoticeChannel> ways) {
-        return new EngineConfig(nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, ways);
+        return new EngineConfig(nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, ways, documents);
+    }
+
+    /** The same node, that takes in documents by these rules. */
+    public EngineConfig taking(DocumentRules rules) {
+        return new EngineConfig(
+                nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, channels, rules);
     }
 
     /** The same node, for the engine of one shard: a further one has a folder, or a schema, of its own. */
@@ -92,7 +100,7 @@ public record EngineConfig(
         Database own = database instanceof Database.Postgres server
                 ? server.in("shard_" + name)
                 : new Database.H2(folder.orElseThrow().resolve("h2"));
-        return new EngineConfig(nodeId, own, clock, services, checks, runJobs, recordKey, folder, snapshotEach, channels);
+        return new EngineConfig(nodeId, own, clock, services, checks, runJobs, recordKey, folder, snapshotEach, channels, documents);
     }
 
     /** How the office counts days; empty if none of its services starts clocks. */

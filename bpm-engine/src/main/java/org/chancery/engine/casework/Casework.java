@@ -42,12 +42,13 @@ import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.model.DeploymentGuard;
 import org.chancery.engine.model.Messaging;
 import org.chancery.engine.model.ModelCheck;
+import org.chancery.engine.papers.DraftEnds;
+import org.chancery.engine.rights.CaseRights;
 import org.chancery.engine.shard.OwnShard;
 import org.chancery.engine.shard.RegistryDesk;
 import org.chancery.engine.task.DutyParseListener;
 import org.chancery.engine.task.DutySession;
 import org.chancery.engine.task.TaskDesk;
-import org.chancery.engine.rights.CaseRights;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
@@ -129,6 +130,7 @@ public final class Casework {
                 Optional.ofNullable(engine.getCustomPreBPMNParseListeners()).orElse(List.of()));
         listeners.add(new CaseParseListener(new CaseListener(config.clock())));
         listeners.add(new DutyParseListener());
+        listeners.add(new DraftEnds());
         engine.setCustomPreBPMNParseListeners(listeners);
         engine.setCustomSessionFactories(List.of(DutySession.factory(shard, config.clock())));
 
@@ -184,7 +186,7 @@ public final class Casework {
         Erasures erasures =
                 new ErasureDesk(transactions, models, keys, config.clock(), carrying, new Certificates(ledger));
         Workplace workplace = new WorkplaceDesks(
-                        config, shard, ledger, keys, engine, transactions, models, rights, cases, tasks, rounds)
+                        config, shard, ledger, opening, keys, engine, transactions, models, rights, cases, tasks, rounds)
                 .open();
         return new Faces(
                 new Desks(

@@ -1,6 +1,8 @@
 package org.chancery.engine.casework;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.chancery.engine.Deadlines;
 import org.chancery.engine.Duties;
 import org.chancery.engine.EngineConfig;
@@ -16,6 +18,7 @@ import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.deadline.DeadlineDesk;
 import org.chancery.engine.deadline.Escalation;
 import org.chancery.engine.duty.DutyDesk;
+import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.inbox.InboxDesk;
 import org.chancery.engine.login.LoginDesk;
 import org.chancery.engine.model.DeployedModels;
@@ -30,6 +33,7 @@ import org.chancery.engine.rights.CaseRights;
 import org.chancery.engine.shard.OwnShard;
 import org.chancery.engine.statistics.StatisticsDesk;
 import org.chancery.engine.task.TaskDesk;
+import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.ProcessEngine;
@@ -43,6 +47,7 @@ record WorkplaceDesks(
         EngineConfig config,
         OwnShard shard,
         Ledger ledger,
+        Function<Leaf, Optional<PrivatePart>> opening,
         PersonKeys keys,
         ProcessEngine engine,
         Transactions transactions,
@@ -74,7 +79,7 @@ record WorkplaceDesks(
     }
 
     private Papers papers() {
-        return new PaperDesk();
+        return new PaperDesk(config, ledger, opening, keys, transactions, models.files(), rights, tasks);
     }
 
     private Deadlines deadlines() {

@@ -14,6 +14,8 @@ final class CaseReplay {
             "entered",
             "delegated",
             "defects-notice",
+            "attached",
+            "attachment-withdrawn",
             "status",
             "rated",
             "rating-settled",

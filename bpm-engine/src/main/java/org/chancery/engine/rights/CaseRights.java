@@ -82,7 +82,8 @@ public final class CaseRights {
                 : Optional.empty();
     }
 
-    private static boolean worked(Actor actor, CaseFile file, CaseTable cases) {
+    /** Whether a group in which this person works, or stands in, has or had a task in the case. */
+    public static boolean worked(Actor actor, CaseFile file, CaseTable cases) {
         return cases.worked(file.rootId(), groups(actor, file, cases));
     }
 

@@ -19,6 +19,61 @@ create table CH_INBOX_OPTION (
 
 
 -- Papers
+create table CH_DRAFT (
+    TASK_ID_ varchar(64) not null,
+    PERSON_ID_ varchar(64) not null,
+    SEALED_ bytea not null,
+    SAVED_AT_ bigint not null,
+    primary key (TASK_ID_, PERSON_ID_)
+);
+create table CH_DOCUMENT (
+    CASE_NUMBER_ varchar(64) not null,
+    ID_ varchar(64) not null,
+    ADDRESS_ varchar(64) not null,
+    TYPE_ varchar(16) not null,
+    SIZE_ integer not null,
+    SEALED_ bytea not null,
+    COMMITMENT_ varchar(64) not null,
+    SCANNED_ integer not null,
+    BY_ varchar(64) not null,
+    ORG_ varchar(64) not null,
+    AT_ bigint not null,
+    WITHDRAWN_AT_ bigint,
+    primary key (CASE_NUMBER_, ID_)
+);
+-- Which record of the ledger holds which part of a document. The content is in no table.
+create table CH_CONTENT (
+    CASE_NUMBER_ varchar(64) not null,
+    ADDRESS_ varchar(64) not null,
+    PART_ integer not null,
+    RECORD_ varchar(64) not null,
+    primary key (CASE_NUMBER_, ADDRESS_, PART_)
+);
+create table CH_COMMENT (
+    CASE_NUMBER_ varchar(64) not null,
+    ID_ varchar(64) not null,
+    SEALED_ bytea not null,
+    BY_ varchar(64) not null,
+    ORG_ varchar(64) not null,
+    AT_ bigint not null,
+    WITHDRAWN_AT_ bigint,
+    primary key (CASE_NUMBER_, ID_)
+);
+create table CH_MENTION (
+    CASE_NUMBER_ varchar(64) not null,
+    COMMENT_ID_ varchar(64) not null,
+    PERSON_ID_ varchar(64) not null,
+    AT_ bigint not null,
+    UNREAD_ integer not null,
+    primary key (CASE_NUMBER_, COMMENT_ID_, PERSON_ID_)
+);
+create index CH_MENTION_PERSON on CH_MENTION (PERSON_ID_, UNREAD_, AT_);
+create table CH_INTERNAL_STATUS (
+    CASE_NUMBER_ varchar(64) not null,
+    ORG_ varchar(64) not null,
+    STATUS_ varchar(32) not null,
+    primary key (CASE_NUMBER_, ORG_)
+);
 
 
 -- Deadlines

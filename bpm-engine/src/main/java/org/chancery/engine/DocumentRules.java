@@ -1,0 +1,29 @@
+package org.chancery.engine;
+
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Which documents a node takes in; alike on all nodes of a cluster.
+ *
+ * @param largest bytes of one document, up to {@link #LARGEST}
+ * @param perCase how many one case may ever have, withdrawn ones included: the ledger keeps them all
+ * @param scanner without one documents are kept unscanned, and each says so
+ */
+public record DocumentRules(int largest, int perCase, Set<Papers.Type> types, Optional<VirusScanner> scanner) {
+
+    /** What fits, in base64, into one question of a node to the leader. */
+    public static final int LARGEST = 5 * 1024 * 1024;
+
+    public static final DocumentRules USUAL =
+            new DocumentRules(LARGEST, 50, Set.of(Papers.Type.values()), Optional.empty());
+
+    /** @throws IllegalArgumentException if no document could be taken, or one that cannot reach the leader */
+    public DocumentRules {
+        types = Set.copyOf(types);
+        if (largest < 1 || largest > LARGEST || perCase < 1 || types.isEmpty()) {
+            throw new IllegalArgumentException("documents need a largest size of 1 to " + LARGEST
+                    + " bytes, a number per case of at least 1, and at least one type");
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package org.chancery.engine.papers;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.chancery.engine.DocumentRules;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.Papers.Type;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Holds a file against the node's rules before anything of it is kept. In doubt it is refused. */
+record Admission(DocumentRules rules) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+
+    /** @throws NotPermitted if it is too large, or of no type that is taken in */
+    Type typeOf(byte[] content) {
+        if (content.length > rules.largest()) {
+            throw new NotPermitted("paper.too-large", Map.of("most", rules.largest() / 1024));
+        }
+        return FileTypes.of(content).filter(rules.types()::contains).orElseThrow(() -> {
+            String taken = rules.types().stream().sorted().map(Type::name).collect(Collectors.joining(", "));
+            return new NotPermitted("paper.wrong-type", Map.of("types", taken));
+        });
+    }
+
+    /**
+     * @return whether there is a scanner
+     * @throws NotPermitted if it has found something, or gave no answer
+     */
+    boolean scan(String caseNumber, byte[] content) {
+        if (rules.scanner().isEmpty()) {
+            return false;
+        }
+        Optional<String> found;
+        try {
+            found = rules.scanner().get().scan(content);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("A document of case {} was refused, since it could not be scanned: {}", caseNumber, e.toString());
+            throw new NotPermitted("paper.not-scanned", Map.of());
+        }
+        if (found.isPresent()) {
+            LOG.warn("A document of case {} was refused: the scanner found {}", caseNumber, found.get());
+            throw new NotPermitted("paper.infected", Map.of("found", found.get()));
+        }
+        return true;
+    }
+}

@@ -1,0 +1,173 @@
+package org.chancery.engine.papers;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.Papers;
+import org.chancery.engine.Papers.Comment;
+import org.chancery.engine.Papers.Mention;
+import org.chancery.engine.Papers.State;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.casefile.Sql;
+
+/** The tables {@code CH_COMMENT} and {@code CH_MENTION}: what those who work on a case write to each other. */
+record Comments(Folders folders) {
+
+    private static final int MOST_MENTIONED = 20;
+
+    /** Comments, each with the reader's mention if there is one; the parameter is the reader. */
+    private static final String WITH_MENTION = "select c.*, m.PERSON_ID_, m.UNREAD_ from CH_COMMENT c"
+            + " left join CH_MENTION m"
+            + " on m.CASE_NUMBER_ = c.CASE_NUMBER_ and m.COMMENT_ID_ = c.ID_ and m.PERSON_ID_ = ?";
+
+    List<Comment> of(Connection connection, Reader staff) {
+        return Sql.ask(
+                connection,
+                WITH_MENTION + " where c.CASE_NUMBER_ = ? and (c.ORG_ = ? or m.PERSON_ID_ is not null)"
+                        + " order by c.AT_, c.ID_",
+                this::comment,
+                staff.actor().personId(),
+                staff.number(),
+                staff.actor().organisation());
+    }
+
+    private Comment comment(ResultSet row) throws SQLException {
+        String id = row.getString("ID_");
+        boolean withdrawn = Sql.instant(row, "WITHDRAWN_AT_").isPresent();
+        Optional<String> text = withdrawn
+                ? Optional.empty()
+                : folders.open(place(row.getString("CASE_NUMBER_"), id), row.getBytes("SEALED_"))
+                        .map(plain -> new String(plain, StandardCharsets.UTF_8));
+        return new Comment(
+                id,
+                withdrawn ? State.WITHDRAWN : text.isPresent() ? State.SHOWN : State.ERASED,
+                text.orElse(""),
+                row.getString("BY_"),
+                row.getString("ORG_"),
+                Instant.ofEpochMilli(row.getLong("AT_")),
+                row.getInt("UNREAD_") == 1);
+    }
+
+    String add(Actor actor, String number, String text, List<Actor> mentioned) {
+        if (text.isBlank() || text.length() > Papers.LONGEST_COMMENT) {
+            throw new NotPermitted("paper.comment-length", Map.of("most", Papers.LONGEST_COMMENT));
+        }
+        if (mentioned.size() > MOST_MENTIONED) {
+            throw new NotPermitted("paper.too-many-mentioned", Map.of("most", MOST_MENTIONED));
+        }
+        UUID act = Folders.actId();
+        String id = RecordId.text(act);
+        CaseFile file = folders.transactions()
+                .run(connection ->
+                        folders.reader(connection, actor, number).requireStaff().file());
+        byte[] sealed =
+                folders.keyOfAll(file).seal(place(number, id), text.strip().getBytes(StandardCharsets.UTF_8));
+        folders.act(actor, act, connection -> {
+            Instant now = folders.clock().instant();
+            Sql.change(
+                    connection,
+                    "insert into CH_COMMENT (CASE_NUMBER_, ID_, SEALED_, BY_, ORG_, AT_) values (?, ?, ?, ?, ?, ?)",
+                    number,
+                    id,
+                    sealed,
+                    actor.personId(),
+                    actor.organisation(),
+                    now);
+            for (String person : colleagues(connection, file, mentioned)) {
+                Sql.change(
+                        connection,
+                        "insert into CH_MENTION (CASE_NUMBER_, COMMENT_ID_, PERSON_ID_, AT_, UNREAD_)"
+                                + " values (?, ?, ?, ?, ?)",
+                        number,
+                        id,
+                        person,
+                        now,
+                        1);
+            }
+            folders.tellOfNoCase(connection, "commented");
+        });
+        return id;
+    }
+
+    /** A mention opens no case to anybody: so whoever could not follow it is not mentioned in vain. */
+    private static Set<String> colleagues(Connection connection, CaseFile file, List<Actor> mentioned) {
+        Set<String> persons = new TreeSet<>();
+        for (Actor colleague : mentioned) {
+            if (!Folders.isStaff(connection, colleague, file)) {
+                throw new NotPermitted("paper.mention-outsider", Map.of("person", colleague.personId()));
+            }
+            persons.add(colleague.personId());
+        }
+        return persons;
+    }
+
+    void withdraw(Actor actor, String number, String id) {
+        folders.act(actor, Folders.actId(), connection -> {
+            Reader reader = folders.alone(connection, actor, number).requireStaff();
+            Comment comment = of(connection, reader).stream()
+                    .filter(one -> one.id().equals(id))
+                    .findFirst()
+                    .orElseThrow(() -> new NotFound("comment", id));
+            if (!reader.is(comment.by())) {
+                throw new NotPermitted("paper.own-only", Map.of());
+            }
+            if (comment.state() != State.WITHDRAWN) {
+                Sql.change(
+                        connection,
+                        "update CH_COMMENT set WITHDRAWN_AT_ = ? where CASE_NUMBER_ = ? and ID_ = ?",
+                        folders.clock().instant(),
+                        number,
+                        id);
+                Sql.change(connection, "delete from CH_MENTION where CASE_NUMBER_ = ? and COMMENT_ID_ = ?", number, id);
+                folders.tellOfNoCase(connection, "comment-withdrawn");
+            }
+        });
+    }
+
+    /** The newest of those that this person has read, or has not. */
+    List<Mention> mentions(Connection connection, Actor actor, boolean unread) {
+        record Found(String number, Comment comment) {}
+        List<Found> found = Sql.ask(
+                connection,
+                "select c.*, m.UNREAD_ from CH_MENTION m"
+                        + " join CH_COMMENT c on c.CASE_NUMBER_ = m.CASE_NUMBER_ and c.ID_ = m.COMMENT_ID_"
+                        + " where m.PERSON_ID_ = ? and m.UNREAD_ = ? order by m.AT_ desc limit " + Papers.MOST,
+                row -> new Found(row.getString("CASE_NUMBER_"), comment(row)),
+                actor.personId(),
+                unread ? 1 : 0);
+        return found.stream()
+                .flatMap(one -> new CaseTable(connection)
+                        .byNumber(one.number())
+                        .filter(file -> Folders.isStaff(connection, actor, file))
+                        .map(file -> new Mention(file.number(), file.title(), one.comment()))
+                        .stream())
+                .toList();
+    }
+
+    void read(Actor actor, String number) {
+        folders.act(actor, Folders.actId(), connection -> {
+            folders.alone(connection, actor, number).requireStaff();
+            String sql = "update CH_MENTION set UNREAD_ = ? where CASE_NUMBER_ = ? and PERSON_ID_ = ? and UNREAD_ = ?";
+            if (Sql.change(connection, sql, 0, number, actor.personId(), 1) > 0) {
+                folders.tellOfNoCase(connection, "mentions-read");
+            }
+        });
+    }
+
+    private static String place(String number, String id) {
+        return "comment " + number + " " + id;
+    }
+}

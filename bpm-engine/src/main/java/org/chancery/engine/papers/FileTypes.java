@@ -1,0 +1,88 @@
+package org.chancery.engine.papers;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.Papers.Type;
+
+/** What a file is, by its content, and what it may be called. */
+final class FileTypes {
+
+    private static final int LONGEST_NAME = 120;
+
+    // PKWARE's APPNOTE §4.3.12 and §4.3.16
+    private static final int ENTRY = 0x02014b50;
+    private static final int ENTRY_LENGTH = 46;
+    private static final int END = 0x06054b50;
+    private static final int END_LENGTH = 22;
+
+    private FileTypes() {}
+
+    static Optional<Type> of(byte[] content) {
+        if (begins(content, "%PDF-")) {
+            return Optional.of(Type.PDF);
+        }
+        if (begins(content, "\u00ff\u00d8\u00ff")) {
+            return Optional.of(Type.JPEG);
+        }
+        if (begins(content, "\u0089PNG\r\n\032\n")) {
+            return Optional.of(Type.PNG);
+        }
+        return begins(content, "PK\3\4") ? ofArchive(entries(content)) : Optional.empty();
+    }
+
+    private static Optional<Type> ofArchive(Set<String> entries) {
+        if (entries.stream().anyMatch(name -> name.endsWith("vbaproject.bin"))) {
+            return Optional.empty(); // macros
+        }
+        if (entries.contains("ofd.xml")) {
+            return Optional.of(Type.OFD);
+        }
+        if (entries.contains("word/document.xml")) {
+            return Optional.of(Type.DOCX);
+        }
+        return entries.contains("xl/workbook.xml") ? Optional.of(Type.XLSX) : Optional.empty();
+    }
+
+    /** From the archive's directory, in lower case; none if that is broken. Nothing is unpacked. */
+    private static Set<String> entries(byte[] content) {
+        ByteBuffer zip = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
+        Set<String> names = new HashSet<>();
+        try {
+            int end = content.length - END_LENGTH;
+            while (zip.getInt(end) != END) {
+                end--;
+            }
+            for (int at = zip.getInt(end + 16); zip.getInt(at) == ENTRY; ) {
+                int name = zip.getChar(at + 28);
+                names.add(new String(content, at + ENTRY_LENGTH, name, StandardCharsets.ISO_8859_1)
+                        .toLowerCase(Locale.ROOT));
+                at += ENTRY_LENGTH + name + zip.getChar(at + 30) + zip.getChar(at + 32);
+            }
+            return names;
+        } catch (IndexOutOfBoundsException broken) {
+            return Set.of();
+        }
+    }
+
+    private static boolean begins(byte[] content, String mark) {
+        byte[] bytes = mark.getBytes(StandardCharsets.ISO_8859_1);
+        return content.length >= bytes.length && Arrays.equals(content, 0, bytes.length, bytes, 0, bytes.length);
+    }
+
+    /** Without folders, or signs that hide or turn text, and ending as its content says: nobody saves it as a program. */
+    static String name(String given, Type type) {
+        String plain = given.replaceAll("(?s).*[/\\\\]", "")
+                .replaceAll("[\\p{C}\"<>:|?*]", "")
+                .strip()
+                .replaceFirst("(?i)\\.(" + (type == Type.JPEG ? "jpe?g" : type.ending()) + ")$", "");
+        int length = Math.min(LONGEST_NAME, plain.codePointCount(0, plain.length()));
+        String stem = plain.substring(0, plain.offsetByCodePoints(0, length));
+        return (stem.isEmpty() ? "_" : stem) + "." + type.ending();
+    }
+}

@@ -1,0 +1,131 @@
+package org.chancery.engine.papers;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.chancery.engine.EngineException;
+import org.chancery.ledger.PersonKeys;
+
+/**
+ * A key that follows from the keys of several persons, so that erasing any one of them destroys it. What it seals begins
+ * with their ids; then come a random nonce of 12 bytes and the ciphertext, AES-256-GCM (NIST SP 800-38D). The associated
+ * data say where it belongs: moved to another row it does not open.
+ */
+final class JointKey {
+
+    private static final int NONCE = 12;
+    private static final int TAG_BITS = 128;
+    private static final SecureRandom CHANCE = new SecureRandom();
+
+    private final Set<String> persons;
+    private final byte[] secret;
+
+    /** @param keys by person id, at least one */
+    JointKey(Map<String, byte[]> keys) {
+        if (keys.isEmpty()) {
+            throw new IllegalArgumentException("nobody's key would be known to everybody");
+        }
+        persons = new TreeSet<>(keys.keySet());
+        byte[] chain = bytes("chancery papers 1");
+        for (String person : persons) {
+            chain = mac(keys.get(person), chain);
+        }
+        secret = chain;
+    }
+
+    /** The same for the same content, and no help in guessing it once the key is gone. */
+    String address(String caseNumber, byte[] content) {
+        return text(mac(mac(secret, bytes("address " + caseNumber)), content));
+    }
+
+    byte[] seal(String place, byte[] plain) {
+        ByteArrayOutputStream sealed = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(sealed)) {
+            out.writeInt(persons.size());
+            for (String person : persons) {
+                out.writeUTF(person);
+            }
+            byte[] nonce = random(NONCE);
+            out.write(nonce);
+            out.write(cipher(Cipher.ENCRYPT_MODE, nonce, place).doFinal(plain));
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has AES-GCM", e);
+        }
+        return sealed.toByteArray();
+    }
+
+    /**
+     * @return empty if one of its persons was erased
+     * @throws EngineException.NotCurrent if this node has not got one of the keys yet
+     * @throws EngineException.Failed if it was altered or moved
+     */
+    static Optional<byte[]> open(PersonKeys keys, String place, byte[] sealed) {
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(sealed))) {
+            Map<String, byte[]> found = new HashMap<>();
+            for (int left = in.readInt(); left > 0; left--) {
+                String person = in.readUTF();
+                Optional<byte[]> key = keys.find(person);
+                if (key.isEmpty() && keys.erased(person)) {
+                    return Optional.empty();
+                }
+                found.put(person, key.orElseThrow(() -> new EngineException.NotCurrent(null)));
+            }
+            return Optional.of(new JointKey(found)
+                    .cipher(Cipher.DECRYPT_MODE, in.readNBytes(NONCE), place)
+                    .doFinal(in.readAllBytes()));
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            throw new EngineException.Failed(place + " is not as it was sealed", e);
+        }
+    }
+
+    private Cipher cipher(int mode, byte[] nonce, String place) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, new SecretKeySpec(mac(secret, bytes("seal")), "AES"), new GCMParameterSpec(TAG_BITS, nonce));
+        cipher.updateAAD(bytes(place));
+        return cipher;
+    }
+
+    /** HMAC-SHA-256 of the content under the salt, base64url. */
+    static String commitment(byte[] salt, byte[] content) {
+        return text(mac(salt, content));
+    }
+
+    static byte[] random(int length) {
+        byte[] bytes = new byte[length];
+        CHANCE.nextBytes(bytes);
+        return bytes;
+    }
+
+    private static byte[] mac(byte[] key, byte[] content) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key, "HmacSHA256"));
+            return mac.doFinal(content);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
+        }
+    }
+
+    private static String text(byte[] hash) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,40 @@
+package org.chancery.engine.papers;
+
+import java.util.Map;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.casefile.CaseFile;
+
+/**
+ * Somebody before a case that they may know of.
+ *
+ * @param staff whether their department has or had a task in it; nobody is staff in an application of their own
+ */
+record Reader(Actor actor, CaseFile file, boolean staff) {
+
+    boolean isApplicant() {
+        return is(file.applicant());
+    }
+
+    boolean is(String personId) {
+        return actor.personId().equals(personId);
+    }
+
+    String number() {
+        return file.number();
+    }
+
+    Reader requireStaff() {
+        if (!staff) {
+            throw new NotPermitted("paper.staff-only", Map.of());
+        }
+        return this;
+    }
+
+    Reader requireOpen() {
+        if (file.endedAt().isPresent()) {
+            throw new NotPermitted("paper.case-ended", Map.of());
+        }
+        return this;
+    }
+}
