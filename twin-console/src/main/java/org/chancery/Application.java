@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
 /** Starts one node and its console. The parts are put together here and in {@link NodeParts} and {@link ConsoleParts}. */
 @SpringBootApplication(scanBasePackages = "org.chancery.console")
 @ConfigurationPropertiesScan("org.chancery")
-@Import({NodeParts.class, ConsoleParts.class, ClockParts.class, DutyParts.class, NoticeParts.class, OperatorParts.class, StartReport.class})
+@Import({NodeParts.class, ConsoleParts.class, ClockParts.class, DutyParts.class, NoticeParts.class, OperatorParts.class, PaperParts.class, StartReport.class})
 @Push
 @StyleSheet(Lumo.STYLESHEET)
 @StyleSheet("console/tokens.css")
@@ -36,6 +36,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/notices.css")
 @StyleSheet("console/inbox.css")
 @StyleSheet("console/workshop.css")
+@StyleSheet("console/papers.css")
 public class Application implements AppShellConfigurator {
 
     private static final long serialVersionUID = 1;

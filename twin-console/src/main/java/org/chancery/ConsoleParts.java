@@ -15,6 +15,7 @@ import org.chancery.console.api.StrangersPace;
 import org.chancery.console.clock.ClockPanels;
 import org.chancery.console.erasures.ErasureWords;
 import org.chancery.console.inbox.TaskPanels;
+import org.chancery.console.papers.Folders;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.OfficeTime;
@@ -91,8 +92,17 @@ class ConsoleParts {
     }
 
     @Bean
-    TaskPanels taskPanels(Engine engine, ModelTexts modelTexts, Refusals refusals, People people, Texts texts, ClockPanels clocks) {
-        return new TaskPanels(engine, modelTexts, refusals, people, texts, clocks);
+    TaskPanels taskPanels(
+            Engine engine,
+            ModelTexts modelTexts,
+            Refusals refusals,
+            People people,
+            Texts texts,
+            OfficeTime time,
+            Folders folders,
+            ClockPanels clocks,
+            LiveChanges live) {
+        return new TaskPanels(engine, modelTexts, refusals, people, texts, time, folders, clocks, live);
     }
 
     @Bean

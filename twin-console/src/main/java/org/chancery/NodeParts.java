@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.chancery.console.access.Accounts;
 import org.chancery.console.access.ShownEntries;
 import org.chancery.console.shell.Texts;
+import org.chancery.engine.DocumentRules;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineRest;
@@ -149,8 +150,12 @@ class NodeParts {
     }
 
     @Bean
-    EngineConfig engineConfig(ChanceryProperties properties, Clock clock, ObjectProvider<NoticeChannel> channels) {
-        return config(properties, clock).notifying(channels.orderedStream().toList());
+    EngineConfig engineConfig(
+            ChanceryProperties properties,
+            Clock clock,
+            ObjectProvider<NoticeChannel> channels,
+            DocumentRules documents) {
+        return config(properties, clock).taking(documents).notifying(channels.orderedStream().toList());
     }
 
     @Bean

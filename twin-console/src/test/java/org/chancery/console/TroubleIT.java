@@ -111,7 +111,7 @@ class TroubleIT {
     }
 
     @Test
-    void aWrongCheckDigitIsMarkedAndTheFieldHasTheFocus() {
+    void aWrongCheckDigitIsMarkedAndTheSummaryLeadsToTheField() {
         Page founder = office.person("founder");
         founder.navigate("apply/form/est");
         FormJs form = new FormJs(founder);
@@ -119,6 +119,8 @@ class TroubleIT {
         form.text("companyName", COMPANY + "三").send();
         assertThat(founder.locator(".error-summary")).containsText("校验");
         Locator field = founder.locator("input[id*=c-legalRepId]");
+        assertThat(founder.locator(".error-summary")).isFocused();
+        founder.locator(".error-summary .link").click();
         assertThat(field).isFocused();
         assertThat(field).hasAttribute("aria-invalid", "true");
         assertThat(founder.locator(".fjs-form-field-error")).hasCount(1);
@@ -144,6 +146,8 @@ class TroubleIT {
         form.send();
         assertThat(registrar.locator(".error-summary li")).hasCount(1);
         assertThat(registrar.locator(".error-summary")).containsText("最多");
+        assertThat(registrar.locator(".error-summary")).isFocused();
+        registrar.locator(".error-summary .link").click();
         assertThat(note).isFocused();
 
         form.text("registrarNote", "材料齐全").sendUntil(registrar.locator(".notice-done"));

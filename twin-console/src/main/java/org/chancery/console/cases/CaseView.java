@@ -18,6 +18,7 @@ import org.chancery.console.clock.ClockPanel;
 import org.chancery.console.clock.ClockPanels;
 import org.chancery.console.erasures.ErasureWords;
 import org.chancery.console.erasures.OwnErasure;
+import org.chancery.console.papers.Folders;
 import org.chancery.console.ratings.OwnRating;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
@@ -41,7 +42,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
     private static final long serialVersionUID = 1;
 
     /** Of a case as it stands. */
-    private static final long NOW = -1;
+    static final long NOW = -1;
 
     private record Shown(long at, Cases.View view, List<Cases.Step> steps, List<Tasks.Task> mine, Seals.Seal seal) {
 
@@ -60,6 +61,8 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
     private final CaseDiagram diagram;
     private final CaseStanding standing;
     private final CaseFacts facts;
+    private final transient Folders folders;
+    private final Div papers = new Div();
     private final Section trail = new Section();
     private final SealPanel seal;
     private final Section seals;
@@ -81,6 +84,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
             Refusals refusals,
             ErasureWords erasures,
             ClockPanels clocks,
+            Folders folders,
             LiveChanges live) {
         super("case.title");
         this.engine = engine;
@@ -93,6 +97,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         this.diagram = new CaseDiagram(engine, texts);
         this.standing = new CaseStanding(texts);
         this.facts = new CaseFacts(texts);
+        this.folders = folders;
         this.seal = new SealPanel(time);
         this.seals = new Section(seal);
         this.rating = new OwnRating(engine, refusals);
@@ -101,11 +106,12 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         RouterLink back = new RouterLink(t("case.back"), CasesView.class);
         back.addClassName("back");
         past.addClassName("case-past");
+        papers.addClassName("case-papers");
         Div where = new Div(diagram, standing);
         where.addClassName("where");
         Div below = new Div(facts, trail);
         below.addClassName("below");
-        add(back, past, head, clock, rating, where, seals, below, own);
+        add(back, past, head, clock, rating, where, seals, papers, below, own);
         live.refresh(this, this::show);
     }
 
@@ -121,8 +127,11 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         told = NOW;
         past.removeAll();
         shown = null; // drawn anew, also if the address is the same
+        papers.removeAll();
         show();
-        if (at != NOW) {
+        if (at == NOW) {
+            papers.add(folders.panel(number, H2::new));
+        } else {
             past.scrollIntoView(); // the link to it stands far below
         }
     }

@@ -32,6 +32,8 @@ record StepWords(
     private static final Set<String> PLAIN = Set.of(
             "claimed",
             "released",
+            "attached",
+            "attachment-withdrawn",
             "assigned",
             "delegated",
             "stood-in",

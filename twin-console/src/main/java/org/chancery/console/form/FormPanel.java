@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.UnorderedList;
+import com.vaadin.flow.component.page.Page;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,6 +56,18 @@ public class FormPanel extends Div {
             form.submit();
         });
         add(above, form, send);
+        addAttachListener(attached -> holdStill());
+    }
+
+    /** A field that is left gains or loses its line of error; the button must not move from under the finger meanwhile. */
+    private void holdStill() {
+        send.getElement().executeJs("""
+                this.onpointerdown = () => {
+                  $0.style.height = $0.getBoundingClientRect().height + 'px';
+                  const free = () => setTimeout(() => $0.style.removeProperty('height'), 100);
+                  for (const end of ['pointerup', 'pointercancel']) addEventListener(end, free, { once: true });
+                };
+                """, form.getElement());
     }
 
     /** Sending the same answers again has no second effect: said to whoever got no answer in time. */
@@ -127,11 +140,12 @@ public class FormPanel extends Div {
         summary.addClassNames("notice", "notice-problem", "error-summary");
         summary.getElement().setAttribute("role", "alert").setAttribute("tabindex", "-1");
         above.add(summary);
-        if (problems.size() == 1 && !problems.get(0).field().isEmpty()) {
-            form.focusField(problems.get(0).field()); // the summary is read aloud by itself
-        } else {
-            summary.getElement().executeJs("this.focus(); this.scrollIntoView({block: 'start'})");
-        }
+        summary.getElement().executeJs("this.focus(); this.scrollIntoView({block: 'start'})");
+        // The title says so as long as the summary stands: it is the first thing that is read aloud of a page.
+        Page page = UI.getCurrent().getPage();
+        String error = getTranslation("form.error-title") + " ";
+        page.executeJs("document.title = $0 + document.title.replace($0, '')", error);
+        summary.addDetachListener(gone -> page.executeJs("document.title = document.title.replace($0, '')", error));
     }
 
     /** A message above the form. */

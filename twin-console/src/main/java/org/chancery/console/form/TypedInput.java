@@ -9,8 +9,11 @@ import org.chancery.console.access.SignedIn;
 
 /**
  * What somebody typed into a form and has not sent: the browser keeps it for this tab, so that it comes back when the page
- * has to be loaded anew. It is personal data and never leaves the tab. It stands under its person, the page's address and
+ * has to be loaded anew. It is personal data, and ends with the tab. It stands under its person, the page's address and
  * the form's schema; {@code chancery-form.js} writes and reads it.
+ *
+ * <p>It is no draft. A task has one, on the server ({@link DraftLine}); the tab then keeps only what was typed since the
+ * last save.
  */
 public final class TypedInput {
 

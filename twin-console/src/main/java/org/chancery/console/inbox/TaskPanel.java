@@ -11,6 +11,7 @@ import java.util.Map;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.form.CaseForm;
+import org.chancery.console.form.DraftLine;
 import org.chancery.console.form.FormPanel;
 import org.chancery.console.shell.Notice;
 import org.chancery.engine.Duties;
@@ -51,10 +52,21 @@ class TaskPanel extends Div {
         handling = with.engine.workplace().duties().handling(SignedIn.actor(), task.id());
         Component handover = with.duties().handover(task.id(), handling, listener::finished);
         Div work = new Div(above, holding(task), handover, form(detail));
+        Div beside = with.beside(task);
         work.addClassName("task-work");
-        Div both = new Div(work);
+        Div both = new Div(work, beside);
         both.addClassName("task-columns");
-        add(head(task), with.clocks.panel(task.caseNumber()), both);
+        add(head(task), with.clocks.panel(task.caseNumber()), wayTo(beside), both);
+    }
+
+    /** Where the case's papers stand below a long form, not beside it. */
+    private NativeButton wayTo(Div beside) {
+        beside.getElement().setAttribute("tabindex", "-1");
+        NativeButton way = new NativeButton(getTranslation("papers.beside"), click -> beside.getElement()
+                .executeJs("this.focus({preventScroll: true}); this.scrollIntoView()"));
+        way.addClassNames("link", "to-papers");
+        way.setVisible(beside.getComponentCount() > 0);
+        return way;
     }
 
     /** What the task is and what it is about. */
@@ -82,13 +94,15 @@ class TaskPanel extends Div {
             form.show(detail.form(), detail.values(), texts, true);
             return form;
         }
+        DraftLine draft = new DraftLine(with.engine.workplace().papers(), with.refusals, with.time, detail);
         FormPanel form = new FormPanel(
                 with.refusals,
                 detail.form(),
-                detail.values(),
+                draft.values(),
                 texts,
                 getTranslation("inbox.task.complete"),
                 values -> complete(task, values));
+        form.add(draft);
         form.getElement().setAttribute("data-key", "form");
         return form;
     }

@@ -1,11 +1,17 @@
 package org.chancery.console.inbox;
 
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
 import java.util.Locale;
 import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
-import org.chancery.console.duties.DutyScreens;
+import org.chancery.console.cases.CaseCourse;
 import org.chancery.console.clock.ClockPanels;
+import org.chancery.console.duties.DutyScreens;
+import org.chancery.console.papers.Folders;
+import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
+import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Texts;
 import org.chancery.engine.Engine;
@@ -18,16 +24,31 @@ public final class TaskPanels {
     final ModelTexts texts;
     final Refusals refusals;
     final ClockPanels clocks;
+    final OfficeTime time;
+    private final Folders folders;
+    private final LiveChanges live;
     private final People people;
     private final Texts words;
 
-    public TaskPanels(Engine engine, ModelTexts texts, Refusals refusals, People people, Texts words, ClockPanels clocks) {
+    public TaskPanels(
+            Engine engine,
+            ModelTexts texts,
+            Refusals refusals,
+            People people,
+            Texts words,
+            OfficeTime time,
+            Folders folders,
+            ClockPanels clocks,
+            LiveChanges live) {
         this.clocks = clocks;
         this.engine = engine;
         this.texts = texts;
         this.refusals = refusals;
         this.people = people;
         this.words = words;
+        this.time = time;
+        this.folders = folders;
+        this.live = live;
     }
 
     TaskPanel panel(String taskId, TaskPanel.Listener listener) {
@@ -36,6 +57,17 @@ public final class TaskPanels {
 
     DutyScreens duties() {
         return new DutyScreens(engine.workplace().duties(), refusals, people, words);
+    }
+
+    /** What stands beside a task's form: the diagram, documents and comments, and the trail of its case. */
+    Div beside(Tasks.Task task) {
+        Div beside = new Div();
+        beside.addClassName("task-beside");
+        if (!task.caseNumber().isEmpty()) {
+            CaseCourse course = new CaseCourse(engine, texts, time, people, live, task.caseNumber());
+            beside.add(course, folders.panel(task.caseNumber(), H3::new), course.trail());
+        }
+        return beside;
     }
 
     /** Who holds the task, in words. */

@@ -45,7 +45,10 @@ public class ConsoleLayout extends AppLayout {
                 right);
         KeyHelp help = new KeyHelp();
         addToNavbar(help); // a closed drawer would hide it
-        addToDrawer(who(person), new Navigation(person.roles()).with("notices", () -> new UnreadCount(engine, live)), help.button());
+        Navigation navigation = new Navigation(person.roles())
+                .with("notices", () -> new UnreadCount(engine, live))
+                .with("mentions", () -> new UnreadMentions(engine.workplace().papers(), live));
+        addToDrawer(who(person), navigation, help.button());
     }
 
     @Override

@@ -41,6 +41,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.notices", "notices", Group.WORK, "bell", APPLICANT),
             item("nav.cases", "cases", Group.WORK, "case", CLERK, SUPERVISOR, PROCESS_OPERATOR),
             item("nav.cases", "cases", Group.WORK, "case", AUDITOR, DATA_OFFICER, ADMINISTRATOR),
+            item("nav.mentions", "mentions", Group.WORK, "comment", CLERK),
             item("nav.erasures", "erasures", Group.WORK, "erase", DATA_OFFICER),
             item("nav.figures", "figures", Group.SUPERVISION, "chart", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
             item("nav.heatmap", "heatmap", Group.SUPERVISION, "heat", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),

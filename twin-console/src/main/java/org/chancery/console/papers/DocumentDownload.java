@@ -1,0 +1,55 @@
+package org.chancery.console.papers;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import org.chancery.console.access.SignedIn;
+import org.chancery.engine.Engine;
+import org.chancery.engine.Papers.Content;
+import org.chancery.engine.Papers.Type;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** A document's content. Strangers wrote it: so it is served as just the type that it was found to be, and runs nothing. */
+@RestController
+class DocumentDownload {
+
+    /** What browsers show by themselves; all else is saved. */
+    private static final Set<Type> SHOWN = Set.of(Type.PDF, Type.JPEG, Type.PNG);
+
+    private static final String NOTHING = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
+
+    private final Engine engine;
+
+    DocumentDownload(Engine engine) {
+        this.engine = engine;
+    }
+
+    static String address(String number, String id) {
+        return "documents/" + number + "/" + id;
+    }
+
+    @GetMapping("/documents/{number}/{id}")
+    void document(@PathVariable String number, @PathVariable String id, HttpServletResponse response)
+            throws IOException {
+        Content content = engine.workplace().papers().content(SignedIn.actor(), number, id);
+        ContentDisposition.Builder how =
+                SHOWN.contains(content.type()) ? ContentDisposition.inline() : ContentDisposition.attachment();
+        response.setContentType(content.type().media());
+        response.setContentLength(content.bytes().length);
+        response.setHeader(
+                HttpHeaders.CONTENT_DISPOSITION,
+                how.filename(content.name(), StandardCharsets.UTF_8).build().toString());
+        response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        response.setHeader("X-Content-Type-Options", "nosniff");
+        response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
+        // Some browsers take their PDF viewer for a plug-in, and start none in a sandbox.
+        response.setHeader(
+                "Content-Security-Policy", NOTHING + (content.type() == Type.PDF ? "; object-src 'self'" : "; sandbox"));
+        response.getOutputStream().write(content.bytes());
+    }
+}

@@ -1,0 +1,92 @@
+package org.chancery.console.papers;
+
+import com.vaadin.flow.component.AttachEvent;
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.HasComponents;
+import com.vaadin.flow.component.Tag;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeLabel;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.dom.Element;
+import com.vaadin.flow.server.streams.ElementRequestHandler;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.chancery.console.access.SignedIn;
+import org.chancery.engine.DocumentRules;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Papers;
+import org.chancery.engine.Papers.Type;
+import org.springframework.http.HttpStatus;
+
+/** The browser's own file field and a button; {@code papers.js} sends the file to an address of this element. */
+@Tag("chancery-upload")
+class DocumentUpload extends Component implements HasComponents {
+
+    private static final long serialVersionUID = 1;
+
+    private static final String ID = "document-file";
+
+    /** @param told of each file whether it was refused; within the screen's own thread */
+    DocumentUpload(Papers papers, String number, Consumer<Optional<EngineException>> told) {
+        DocumentRules rules = papers.rules();
+        List<Type> types = rules.types().stream().sorted().toList();
+        NativeLabel label = new NativeLabel(getTranslation("papers.attach.label"));
+        label.setFor(ID);
+        Paragraph hint = new Paragraph(getTranslation(
+                "papers.attach.hint",
+                types.stream().map(Type::name).collect(Collectors.joining(", ")),
+                rules.largest() / 1024));
+        hint.setId(ID + "-hint");
+        hint.addClassName("hint");
+        add(label, hint);
+        String accepted = types.stream()
+                .map(type -> type.media() + ",." + type.ending())
+                .collect(Collectors.joining(","));
+        getElement()
+                .appendChild(new Element("input")
+                        .setAttribute("type", "file")
+                        .setAttribute("id", ID)
+                        .setAttribute("accept", accepted)
+                        .setAttribute("aria-describedby", ID + "-hint"));
+        NativeButton send = new NativeButton(getTranslation("papers.attach"));
+        send.addClassName("action");
+        Span state = new Span();
+        state.getElement().setAttribute("role", "status");
+        add(send, state);
+        getElement()
+                .setAttribute("data-largest", String.valueOf(rules.largest()))
+                .setAttribute("data-choose", getTranslation("papers.attach.choose"))
+                .setAttribute("data-sending", getTranslation("papers.attach.sending"))
+                .setAttribute("data-lost", getTranslation("papers.attach.lost"))
+                .setAttribute("data-to", receiver(papers, number, told));
+    }
+
+    /** Its address is this session's alone, and answers only while the element is shown. */
+    private ElementRequestHandler receiver(Papers papers, String number, Consumer<Optional<EngineException>> told) {
+        return (request, response, session, owner) -> {
+            if (!request.getMethod().equals("POST")) {
+                response.setStatus(HttpStatus.METHOD_NOT_ALLOWED.value());
+                return;
+            }
+            // never more, whatever length was announced; one byte too many is enough for the engine to refuse it
+            byte[] content = request.getInputStream().readNBytes(papers.rules().largest() + 1);
+            String name = URLDecoder.decode(
+                    Objects.requireNonNullElse(request.getHeader("X-Filename"), ""), StandardCharsets.UTF_8);
+            Optional<EngineException> refusal =
+                    Outcome.refusalOf(() -> papers.attach(SignedIn.actor(), number, name, content));
+            session.access(() -> getUI().ifPresent(page -> page.access(() -> told.accept(refusal))));
+            response.setStatus(HttpStatus.NO_CONTENT.value());
+        };
+    }
+
+    @Override
+    protected void onAttach(AttachEvent attached) {
+        attached.getUI().getPage().addJavaScript("context://console/papers.js");
+    }
+}
