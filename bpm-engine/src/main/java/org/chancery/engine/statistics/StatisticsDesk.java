@@ -1,7 +1,6 @@
 package org.chancery.engine.statistics;
 
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,12 +38,13 @@ public final class StatisticsDesk implements Statistics {
 
     /** A transaction for each step, so that none holds its connection for long. */
     private Stream<Step> steps(Reach reach, String process, String definition, Period ended) {
-        Instant now = clock.instant();
         Map<String, Set<String>> groups = models.files().process(definition).taskGroups();
-        StepCounts counts = transactions.run(connection -> new StepCounts(connection, definition, reach));
-        return ModelStep.of(models.diagram(definition), process).stream()
+        List<ModelStep> steps = ModelStep.of(models.diagram(definition), process).stream()
                 .filter(step -> reach.hasStepOf(groups.getOrDefault(step.id(), Set.of())))
-                .map(step -> transactions.run(connection -> counts.count(connection, step, ended, now)));
+                .toList();
+        StepCounts counts =
+                transactions.run(connection -> new StepCounts(connection, definition, steps, reach, clock.instant()));
+        return steps.stream().map(step -> transactions.run(connection -> counts.count(connection, step, ended)));
     }
 
     @Override

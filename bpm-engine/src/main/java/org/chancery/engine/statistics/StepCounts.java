@@ -28,29 +28,45 @@ final class StepCounts {
 
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
-    private static final String RUNS = " from ACT_HI_ACTINST r where PROC_DEF_ID_ = ? and ACT_ID_ = ?";
     private static final String ROOT = "r.ROOT_PROC_INST_ID_";
 
     private final String definition;
     private final Reach reach;
     private final Map<String, Long> tokens;
+    private final Map<String, Long> overdue;
     private final Map<String, Long> incidents;
 
     /** Notes what stands where at present. */
-    StepCounts(Connection connection, String definition, Reach reach) {
+    StepCounts(Connection connection, String definition, List<ModelStep> steps, Reach reach, Instant now) {
         this.definition = definition;
         this.reach = reach;
         // Not from the history: it knows nothing of a token whose job waits, or fails, before the step.
         tokens = byElement(
                 connection, "r.ACT_ID_", "ACT_RU_EXECUTION r where r.PROC_DEF_ID_ = ? and r.IS_EVENT_SCOPE_ = false");
+        overdue = overdue(connection, steps, now);
         incidents = byElement(
                 connection,
                 "i.ACTIVITY_ID_",
                 "ACT_RU_INCIDENT i join ACT_RU_EXECUTION r on r.ID_ = i.PROC_INST_ID_ where i.PROC_DEF_ID_ = ?");
     }
 
-    private Map<String, Long> byElement(Connection connection, String element, String from) {
+    /** For all steps at once: H2 goes through all that is open, whichever step is asked for. */
+    private Map<String, Long> overdue(Connection connection, List<ModelStep> steps, Instant now) {
+        List<Object> values = new ArrayList<>();
+        steps.forEach(step -> step.target()
+                .ifPresent(target -> values.addAll(List.of(step.id(), TIMESTAMP.format(now.minus(target))))));
+        if (values.isEmpty()) {
+            return Map.of();
+        }
+        String from = "ACT_HI_ACTINST r where PROC_DEF_ID_ = ? and END_TIME_ is null and START_TIME_ < case ACT_ID_"
+                + " when ? then cast(? as timestamp)".repeat(values.size() / 2) + " end";
+        return byElement(connection, "r.ACT_ID_", from, values.toArray());
+    }
+
+    /** @param more the parameters of {@code from} after the definition */
+    private Map<String, Long> byElement(Connection connection, String element, String from, Object... more) {
         List<Object> values = new ArrayList<>(List.of(definition));
+        values.addAll(List.of(more));
         String sql = "select %1$s, count(*) from %2$s and %1$s is not null%3$s group by %1$s"
                 .formatted(element, from, reach.andRuns(ROOT, values));
         // what is run for each of several has a body around it, named after it
@@ -61,7 +77,7 @@ final class StepCounts {
 
     private record Runs(boolean interrupted, boolean over, Band band) {}
 
-    Step count(Connection connection, ModelStep step, Period period, Instant now) {
+    Step count(Connection connection, ModelStep step, Period period) {
         List<Band> completed = new ArrayList<>();
         long over = 0;
         long interrupted = 0;
@@ -75,9 +91,7 @@ final class StepCounts {
         }
         Present present = new Present(
                 tokens.getOrDefault(step.id(), 0L),
-                step.target()
-                        .map(target -> openSince(connection, step, now.minus(target)))
-                        .orElse(0L),
+                overdue.getOrDefault(step.id(), 0L),
                 incidents.getOrDefault(step.id(), 0L));
         return new Step(
                 step.id(),
@@ -96,7 +110,8 @@ final class StepCounts {
         String groups = "ACT_INST_STATE_, DURATION_ > " + target + ", " + Bands.number(millis);
         List<Object> values = new ArrayList<>(
                 List.of(definition, step.id(), TIMESTAMP.format(period.from()), TIMESTAMP.format(period.until())));
-        String sql = "select " + groups + ", count(*), max(" + millis + ")" + RUNS
+        String sql = "select " + groups + ", count(*), max(" + millis + ") from ACT_HI_ACTINST r"
+                + " where PROC_DEF_ID_ = ? and ACT_ID_ = ?"
                 + " and END_TIME_ >= cast(? as timestamp) and END_TIME_ < cast(? as timestamp)"
                 + reach.andRuns(ROOT, values) + " group by " + groups;
         return Sql.ask(connection, sql, StepCounts::runs, values.toArray());
@@ -107,12 +122,5 @@ final class StepCounts {
         boolean over = row.getBoolean(2);
         Band band = new Band(2 * (int) row.getDouble(3) + (over ? 1 : 0), row.getLong(4), row.getLong(5));
         return new Runs(row.getInt(1) == ActivityInstanceState.CANCELED.getStateCode(), over, band);
-    }
-
-    private long openSince(Connection connection, ModelStep step, Instant before) {
-        List<Object> values = new ArrayList<>(List.of(definition, step.id(), TIMESTAMP.format(before)));
-        String sql = "select count(*)" + RUNS + " and END_TIME_ is null and START_TIME_ < cast(? as timestamp)"
-                + reach.andRuns(ROOT, values);
-        return Sql.ask(connection, sql, row -> row.getLong(1), values.toArray()).getFirst();
     }
 }

@@ -31,6 +31,10 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
     final transient Amounts amounts = new Amounts(getLocale());
     final Counting counting;
 
+    /** Whether the engine tells this person of their departments alone. */
+    final boolean confined =
+            Stream.of(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR).noneMatch(SignedIn.actor()::is);
+
     private final Div choices = new Div();
     private QueryParameters address = QueryParameters.empty();
     private boolean entered;
@@ -44,13 +48,8 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         choices.addClassName("figure-choices");
         choices.getElement().setAttribute("data-key", "filters");
         Paragraph own = hint(t("figures.own"));
-        own.setVisible(isConfined());
+        own.setVisible(confined);
         add(new H1(t(titleKey)), own, above, choices, counting);
-    }
-
-    /** Whether the engine tells this person of their departments alone. */
-    static boolean isConfined() {
-        return Stream.of(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR).noneMatch(SignedIn.actor()::is);
     }
 
     /** Offers the choices and has the figures counted. */

@@ -79,8 +79,8 @@ public class LevelsView extends FiguresScreen {
         }
         part.add(new Tiles()
                 .tile("within", "check", t("figures.open.on-time"), amounts.count(all.onTime()))
-                .tile("sometimes", "warning", t("figures.open.at-risk"), amounts.count(all.atRisk()), list("at-risk"))
-                .tile("over", "late", t("figures.open.late"), amounts.count(all.late()), list("late"))
+                .tile("sometimes", "warning", t("figures.open.at-risk"), amounts.count(all.atRisk()), list("at-risk", service))
+                .tile("over", "late", t("figures.open.late"), amounts.count(all.late()), list("late", service))
                 .tile("plain", "pause", t("figures.open.paused"), amounts.count(all.paused()))
                 .tile("plain", "clock", t("figures.without-limit"), amounts.count(all.withoutLimit())));
         if (service.isEmpty()) {
@@ -111,7 +111,7 @@ public class LevelsView extends FiguresScreen {
                 hint(t("figures.closed.about")),
                 new Tiles()
                         .tile("often-1", "check", t("figures.closed.in-time"), amounts.count(all.inTime()))
-                        .tile("over", "late", t("figures.closed.late"), amounts.count(all.late()), list("closed-late"))
+                        .tile("over", "late", t("figures.closed.late"), amounts.count(all.late()), list("closed-late", service))
                         .tile("plain", "chart", t("figures.closed.share"), share(all))
                         .tile("plain", "clock", t("figures.median"), percentile(all, 50))
                         .tile("plain", "clock", t("figures.p90"), percentile(all, 90)));
@@ -136,9 +136,9 @@ public class LevelsView extends FiguresScreen {
         return new Div(new SlotChart(columns), new HtmlContainer("details", summary, rows));
     }
 
-    /** The clock's lists are a supervisor's, of their departments: for others they would not be what was counted. */
-    private Optional<String> list(String watch) {
-        return Optional.empty();
+    /** The clock's lists are a supervisor's, of all services: for others they would not hold what was counted. */
+    private Optional<String> list(String watch, String service) {
+        return Optional.of("deadlines?list=" + watch).filter(address -> confined && service.isEmpty());
     }
 
     private Rows closedTable(String caption, String first) {
