@@ -158,6 +158,22 @@ class FiguresIT {
     }
 
     @Test
+    void aClerkComesFromTheListToTheFormByKeys() {
+        Page page = office.person("seal");
+        Locator task = page.locator("[data-key=list] a").first();
+        task.waitFor();
+        page.keyboard().press("Control+Alt+l");
+        assertThat(task).isFocused();
+        page.keyboard().press("Enter");
+        page.locator("[data-key=claim]").waitFor();
+        page.keyboard().press("Control+Alt+c");
+        assertThat(page.locator("[data-key=claim]")).isHidden();
+        page.locator("[data-key=form] input:enabled").first().waitFor();
+        page.keyboard().press("Control+Alt+f");
+        assertThat(page.locator("[data-key=form] :is(input, textarea):focus")).hasCount(1);
+    }
+
+    @Test
     void largeTypeHoldsFromTheLogInOnAndNoFocusHidesUnderTheMasthead() {
         Page page = office.visitor("en", ColorScheme.LIGHT, 1280, 500);
         page.navigate("login");

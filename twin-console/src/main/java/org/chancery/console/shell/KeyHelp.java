@@ -52,8 +52,9 @@ class KeyHelp extends Div {
     }
 
     private Facts keys() {
-        return new Facts()
-                .fact(getTranslation("keys.search"), key("Alt+K"))
+        Facts keys = new Facts();
+        keys.setClassName("key-list"); // two columns on a phone too
+        return keys.fact(getTranslation("keys.search"), key("Alt+K"))
                 .fact(getTranslation("keys.pages"), key("Alt+Shift+1…9"))
                 .fact(getTranslation("keys.next"), key("Ctrl+Alt+N"))
                 .fact(getTranslation("keys.claim"), key("Ctrl+Alt+C"))
