@@ -32,8 +32,9 @@
       return;
     }
     if (element.matches('details')) element.open = true;
-    const best = name === 'form' || name === 'search' ? FIELDS : 'a[aria-current], [aria-current] a[href]';
-    const target = element.matches(CONTROLS) ? element : (first(element, best) ?? first(element, CONTROLS) ?? element);
+    const wanted = name === 'form' || name === 'search' ? [FIELDS] : ['a[aria-current], [aria-current] a', 'a[href]'];
+    const within = [...wanted, CONTROLS].map((selector) => first(element, selector)).find(Boolean);
+    const target = element.matches(CONTROLS) ? element : (within ?? element);
     if (!target.matches(CONTROLS)) target.tabIndex = -1;
     target.focus();
     if (name === 'search') target.select?.();
