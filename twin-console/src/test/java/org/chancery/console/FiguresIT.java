@@ -111,7 +111,7 @@ class FiguresIT {
         assertThat(page.request().get("exports/open.csv").text()).containsPattern("\"est\",\"[^\"]+\",1,0,0,0,0\r\n");
         assertThat(page.request().get("exports/closed.csv").text()).containsPattern("\"est\",(\"[^\"]+\",){2}1,0,0,");
         page.locator("#closed .tiles a").click();
-        assertThat(page.locator(".screen a[aria-current]")).hasAttribute("href", "deadlines?list=closed-late");
+        assertThat(page.locator(".screen a[aria-current=page]")).hasAttribute("href", "deadlines?list=closed-late");
 
         assertThat(office.person("tax").request().get("exports/open.csv").status())
                 .isEqualTo(403);
