@@ -31,6 +31,7 @@ final class OpenTask {
 
     final Tasks.Task task;
     final Optional<String> applicant;
+    final int applicantHash;
     final Map<String, Value> values;
 
     /** The public texts by which it is found, as {@link Search#plain} makes them, one a line. */
@@ -50,6 +51,7 @@ final class OpenTask {
     OpenTask(Tasks.Task task, Optional<String> applicant, Times times, Map<String, Value> values, String texts) {
         this.task = task;
         this.applicant = applicant;
+        this.applicantHash = applicant.orElse("").hashCode();
         this.values = values;
         this.texts = texts;
         this.due = times.due();

@@ -10,8 +10,28 @@ import org.chancery.engine.inbox.OpenTask.Kind;
 /** The open tasks in memory, those of a kind together. Thread-safe; what it hands out never changes. */
 final class Piles {
 
-    /** Tasks of one kind; never none. */
-    record Pile(Kind kind, List<OpenTask> tasks) {}
+    /**
+     * Tasks of one kind; never none.
+     *
+     * @param applicants hash codes of their applicants' person ids, which are read far quicker than the tasks
+     */
+    record Pile(Kind kind, List<OpenTask> tasks, int[] applicants) {
+
+        Pile(Kind kind, List<OpenTask> tasks) {
+            this(kind, tasks, tasks.stream().mapToInt(open -> open.applicantHash).toArray());
+        }
+
+        /** False only if this person has filed none of their cases. */
+        boolean mayBeOf(String personId) {
+            int hash = personId.hashCode();
+            for (int applicant : applicants) {
+                if (applicant == hash) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
 
     private static final class Heap {
         private final Kind kind;

@@ -30,7 +30,7 @@ record Reach(Standing standing) {
             if (ofOthers.isEmpty() && !kind.duty().groups().isEmpty()) {
                 continue;
             }
-            if (pile.tasks().stream().noneMatch(concerns)) {
+            if (persons.stream().noneMatch(pile::mayBeOf)) {
                 ofOthers.ifPresent(seat -> seen.add(seen(kind, pile.tasks(), seat)));
                 continue;
             }

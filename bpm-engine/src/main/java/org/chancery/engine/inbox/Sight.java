@@ -28,12 +28,14 @@ final class Sight {
      */
     record Seen(Kind kind, List<OpenTask> tasks, boolean mine, Optional<String> standsFor) {}
 
+    private record Narrowing(List<Condition> conditions, String search) {}
+
     private final List<Seen> piles;
     private final PersonMarks marks;
     private final long now;
 
-    /** What each search finds: the counts of a screen all ask for the same. */
-    private final Map<String, List<Seen>> found = new HashMap<>();
+    /** What each search and its conditions leave: the counts of a screen all ask for the same. */
+    private final Map<Narrowing, List<Seen>> found = new HashMap<>();
 
     Sight(List<Seen> piles, PersonMarks marks, Instant now) {
         this.piles = piles;
@@ -46,6 +48,9 @@ final class Sight {
     }
 
     int count(Filter filter) {
+        if (filter.urgency().isEmpty()) {
+            return piles(filter).stream().mapToInt(pile -> pile.tasks().size()).sum();
+        }
         int[] count = {0};
         each(filter, (pile, open) -> count[0]++);
         return count[0];
@@ -77,22 +82,30 @@ final class Sight {
     }
 
     private void each(Filter filter, BiConsumer<Seen, OpenTask> match) {
-        Predicate<OpenTask> fits = filter.conditions().stream()
-                .map(Sight::holds)
-                .reduce(urgency(filter), Predicate::and);
-        for (Seen pile : filter.search().isEmpty() ? piles : found.computeIfAbsent(filter.search(), this::find)) {
-            if (fits(filter, pile)) {
-                for (OpenTask open : pile.tasks()) {
-                    if (fits.test(open)) {
-                        match.accept(pile, open);
-                    }
+        Predicate<OpenTask> fits = urgency(filter);
+        for (Seen pile : piles(filter)) {
+            for (OpenTask open : pile.tasks()) {
+                if (fits.test(open)) {
+                    match.accept(pile, open);
                 }
             }
         }
     }
 
-    private List<Seen> find(String typed) {
-        Search search = new Search(typed, marks);
+    /** What a filter leaves, urgency aside. */
+    private List<Seen> piles(Filter filter) {
+        return found.computeIfAbsent(new Narrowing(filter.conditions(), filter.search()), this::find).stream()
+                .filter(pile -> fits(filter, pile))
+                .toList();
+    }
+
+    private List<Seen> find(Narrowing narrowing) {
+        if (narrowing.conditions().isEmpty() && narrowing.search().isEmpty()) {
+            return piles;
+        }
+        Predicate<OpenTask> search = narrowing.conditions().stream()
+                .map(Sight::holds)
+                .reduce(new Search(narrowing.search(), marks), Predicate::and);
         return piles.stream()
                 .map(pile -> new Seen(
                         pile.kind(), pile.tasks().stream().filter(search).toList(), pile.mine(), pile.standsFor()))
