@@ -12,6 +12,10 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.RequestOptions;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -242,6 +246,22 @@ class WaysInIT {
         third.navigate("sign-ins");
         assertThat(third.locator("h1")).isVisible();
         assertThat(third.locator("h1")).not().hasText("Log-ins");
+    }
+
+    @Test
+    void whatAPageOfAnEndedSessionStillAsksGivesTheBrowserNoOtherSession() throws Exception {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            for (String wanted : List.of("*/*", "text/html")) {
+                HttpRequest late = HttpRequest.newBuilder(URI.create(office.address() + "login"))
+                        .header("Cookie", "JSESSIONID=ENDED")
+                        .header("Accept", wanted)
+                        .build();
+                assertThat(http.send(late, BodyHandlers.discarding()).headers().allValues("Set-Cookie"))
+                        .filteredOn(cookie -> cookie.startsWith("JSESSIONID"))
+                        .as(wanted)
+                        .hasSize(wanted.equals("text/html") ? 1 : 0);
+            }
+        }
     }
 
     /** In a new tab: the open one may be leaving for the log-in page by itself just now. */

@@ -75,7 +75,8 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
                     .ifPresent(ticket ->
                             tickets.account(ticket).ifPresent(account -> enter(ticket, account, request, response)));
         }
-        chain.doFilter(request, response);
+        boolean late = Straggler.is(request) && !asksForPage(request, kind);
+        chain.doFilter(late ? new Straggler(request, response) : request, response);
     }
 
     private static Optional<LoginTicket> held(HttpServletRequest request) {
