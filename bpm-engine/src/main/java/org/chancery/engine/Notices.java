@@ -67,7 +67,7 @@ public interface Notices {
         CONTINUED,
         PAUSED,
         RESUMED,
-        /** Another date is promised. */
+        /** The promised or the statutory date has moved. */
         RESCHEDULED,
         /** The date that was told has passed. */
         LATE,

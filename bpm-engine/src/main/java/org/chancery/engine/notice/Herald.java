@@ -51,7 +51,7 @@ public record Herald(String caseNumber, boolean filed, InstantSource clock) impl
                 case CLOSED -> Optional.empty();
                 default -> paused.isPresent() ? Optional.empty() : officesDate(file, now);
             };
-            notices.add(file, new Told(last.number() + 1, kind, file.status(), file.promisedAt(), paused), now, due);
+            notices.add(file, last.next(kind, file, paused), now, due);
         });
     }
 
@@ -76,8 +76,7 @@ public record Herald(String caseNumber, boolean filed, InstantSource clock) impl
         if (paused != last.paused().isPresent()) {
             return Optional.of(paused ? Kind.PAUSED : Kind.RESUMED);
         }
-        return Optional.of(Kind.RESCHEDULED)
-                .filter(kind -> !paused && !file.promisedAt().equals(last.promised()));
+        return Optional.of(Kind.RESCHEDULED).filter(kind -> !paused && !last.hasDatesOf(file));
     }
 
     /** The next date that the office is held to. */

@@ -38,11 +38,7 @@ public record MissedDates(Transactions transactions, InstantSource clock) implem
             Told last = notices.last(number);
             if (notices.isOverdue(number, last.number(), now)) { // it may have been decided this moment
                 CaseFile file = new CaseTable(connection).byNumber(number).orElseThrow();
-                notices.add(
-                        file,
-                        new Told(last.number() + 1, Kind.LATE, file.status(), file.promisedAt(), paused),
-                        now,
-                        Herald.officesDate(file, now));
+                notices.add(file, last.next(Kind.LATE, file, paused), now, Herald.officesDate(file, now));
                 told++;
             }
         }

@@ -23,9 +23,24 @@ record NoticeTable(Connection connection) {
             + " join CH_CASE c on c.NUMBER_ = n.CASE_NUMBER_ where ";
 
     /** What a notice told of its case; number 0 stands for what goes without saying. */
-    record Told(int number, Kind kind, Status status, Optional<Instant> promised, Optional<Instant> paused) {
+    record Told(
+            int number,
+            Kind kind,
+            Status status,
+            Optional<Instant> promised,
+            Optional<Instant> statutory,
+            Optional<Instant> paused) {
 
-        static final Told NOTHING = new Told(0, Kind.RECEIVED, Status.OPEN, Optional.empty(), Optional.empty());
+        static final Told NOTHING =
+                new Told(0, Kind.RECEIVED, Status.OPEN, Optional.empty(), Optional.empty(), Optional.empty());
+
+        Told next(Kind news, CaseFile file, Optional<Instant> pausedSince) {
+            return new Told(number + 1, news, file.status(), file.promisedAt(), file.statutoryAt(), pausedSince);
+        }
+
+        boolean hasDatesOf(CaseFile file) {
+            return promised.equals(file.promisedAt()) && statutory.equals(file.statutoryAt());
+        }
     }
 
     boolean isInForce() {
@@ -41,6 +56,7 @@ record NoticeTable(Connection connection) {
                                 Kind.valueOf(row.getString("KIND_")),
                                 Status.valueOf(row.getString("STATUS_")),
                                 Sql.instant(row, "PROMISED_AT_"),
+                                Sql.instant(row, "STATUTORY_AT_"),
                                 Sql.instant(row, "PAUSED_AT_")),
                         caseNumber)
                 .stream()
@@ -71,7 +87,7 @@ record NoticeTable(Connection connection) {
         Sql.change(
                 connection,
                 "insert into CH_NOTICE (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, PROMISED_AT_,"
-                        + " PAUSED_AT_, DUE_AT_, WATCH_AT_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        + " STATUTORY_AT_, PAUSED_AT_, DUE_AT_, WATCH_AT_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 file.number(),
                 told.number(),
                 file.applicant(),
@@ -79,6 +95,7 @@ record NoticeTable(Connection connection) {
                 told.status(),
                 at,
                 told.promised(),
+                told.statutory(),
                 told.paused(),
                 due,
                 due.filter(date -> told.status() != Status.SUPPLEMENT_ASKED)); // the office answers for its own dates

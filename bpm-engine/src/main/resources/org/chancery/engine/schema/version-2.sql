@@ -210,7 +210,7 @@ create index CH_CASE_OFFERS on ACT_HI_IDENTITYLINK (ROOT_PROC_INST_ID_, TYPE_, G
 
 
 -- Notices and ratings
--- PROMISED_AT_ and PAUSED_AT_ are the case's when it was told; WATCH_AT_ is the office's date, of its newest notice only.
+-- Status, dates and pause are the case's when it was told; WATCH_AT_ is the office's date, of its newest notice only.
 create table CH_NOTICE (
     CASE_NUMBER_ varchar(64) not null,
     NUMBER_ integer not null,
@@ -219,6 +219,7 @@ create table CH_NOTICE (
     STATUS_ varchar(32) not null,
     AT_ bigint not null,
     PROMISED_AT_ bigint,
+    STATUTORY_AT_ bigint,
     PAUSED_AT_ bigint,
     DUE_AT_ bigint,
     WATCH_AT_ bigint,

@@ -14,9 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
+import org.chancery.engine.Deadlines;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Limits;
 import org.chancery.engine.Models;
+import org.chancery.engine.Notices;
 import org.chancery.engine.Ratings;
 import org.chancery.engine.Ratings.Exclusion;
 import org.chancery.engine.Ratings.Grade;
@@ -61,13 +65,16 @@ class EvlScenarioIT {
         }
     }
 
-    private static void play(Path file) {
-        Map<String, Object> usual = Scenario.read(FOLDER.resolve("est/application.values"))
+    private static Map<String, Object> usual() {
+        return Scenario.read(FOLDER.resolve("est/application.values"))
                 .steps()
                 .getFirst()
                 .values();
+    }
+
+    private static void play(Path file) {
         office.fresh(Set.of("companyName", "address"));
-        new Play(office, usual).run(Scenario.read(file));
+        new Play(office, usual()).run(Scenario.read(file));
     }
 
     @Test
@@ -115,6 +122,32 @@ class EvlScenarioIT {
             }
         }
         return new Ratings.Count(EstService.KEY, grades, excluded, inTime.get(true), inTime.get(false));
+    }
+
+    /** Here, since it takes a calendar, which the engine's own tests of notices have not. */
+    @Test
+    void theApplicantIsToldOfAPauseItsEndAndAnExtension() {
+        office.clock(Instant.parse("2026-11-23T01:00:00Z"));
+        office.fresh(Set.of("companyName", "address"));
+        office.file(usual());
+        String number = office.told().caseNumber();
+        Deadlines deadlines = office.engine().workplace().deadlines();
+        Actor head = new Actor("p-head", "amr", Set.of(Actor.Role.CLERK, Actor.Role.SUPERVISOR), Set.of("amr"));
+
+        deadlines.pause(head, number, Limits.Ground.INSPECTION);
+        assertThat(office.told().kind()).isEqualTo(Notices.Kind.PAUSED);
+        assertThat(office.told().due()).isEmpty();
+
+        office.clock(Instant.parse("2026-11-25T01:00:00Z"));
+        deadlines.resume(head, number);
+        assertThat(office.told().kind()).isEqualTo(Notices.Kind.RESUMED);
+        assertThat(office.told().due()).isPresent().isEqualTo(office.promised());
+
+        deadlines.extend(head, number);
+        assertThat(office.told().kind()).isEqualTo(Notices.Kind.RESCHEDULED);
+        assertThat(office.told().number()).isEqualTo(4);
+        office.complete(
+                "amr", "register", Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "不符"));
     }
 
     @Test

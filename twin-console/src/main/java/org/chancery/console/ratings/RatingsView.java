@@ -72,7 +72,7 @@ public class RatingsView extends Screen {
             Span share = new Span();
             share.addClassName("share");
             share.getElement()
-                    .appendChild(new Element("meter")
+                    .appendChild(new Element("progress")
                             .setAttribute("aria-hidden", "true")
                             .setAttribute("max", String.valueOf(count.all()))
                             .setAttribute("value", String.valueOf(given)));
