@@ -227,6 +227,7 @@ class NoticesTest {
         EngineConfig config = Moving.config("engine-1", folder, context -> {}).notifying(List.of(new Trial("mail")));
         try (ShardedEngine engine = ShardedEngine.start(config, main, new KeysInMemory())) {
             engine.shards().add(ADMIN, "east", Set.of("31"));
+            Moving.PATIENT.on(() -> engine.shards().engine("east")); // it starts by itself
             Notices all = engine.workplace().notices();
             String here = Moving.file(engine, applicant, "leave", Moving.form("pine", "6501", "elsewhere"));
             all.sendTo(applicant, new Contact("mail", "founder@example.org", "en"));
