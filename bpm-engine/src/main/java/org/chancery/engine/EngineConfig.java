@@ -52,34 +52,78 @@ public record EngineConfig(
             List<ServiceBundle> services,
             Map<String, FieldCheck> checks,
             boolean runJobs) {
-        this(nodeId, database, clock, services, checks, runJobs, Optional.empty(), Optional.empty(), SNAPSHOT_EACH, List.of(), DocumentRules.USUAL);
+        this(
+                nodeId,
+                database,
+                clock,
+                services,
+                checks,
+                runJobs,
+                Optional.empty(),
+                Optional.empty(),
+                SNAPSHOT_EACH,
+                List.of(),
+                DocumentRules.USUAL);
     }
 
     /** The same node, that signs its records with this key. */
     public EngineConfig signingRecordsWith(NodeKey key) {
         return new EngineConfig(
-                nodeId, database, clock, services, checks, runJobs, Optional.of(key), keptIn, snapshotEach, channels, documents);
+                nodeId,
+                database,
+                clock,
+                services,
+                checks,
+                runJobs,
+                Optional.of(key),
+                keptIn,
+                snapshotEach,
+                channels,
+                documents);
     }
 
     /** The same node under another name. */
     public EngineConfig named(String other) {
-        return new EngineConfig(other, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, channels, documents);
+        return new EngineConfig(
+                other,
+                database,
+                clock,
+                services,
+                checks,
+                runJobs,
+                recordKey,
+                keptIn,
+                snapshotEach,
+                channels,
+                documents);
     }
 
     /** The same node, that keeps in this folder what belongs to its database. */
     public EngineConfig keepingIn(Path folder) {
         return new EngineConfig(
-                nodeId, database, clock, services, checks, runJobs, recordKey, Optional.of(folder), snapshotEach, channels, documents);
+                nodeId,
+                database,
+                clock,
+                services,
+                checks,
+                runJobs,
+                recordKey,
+                Optional.of(folder),
+                snapshotEach,
+                channels,
+                documents);
     }
 
     /** The same node, that takes a snapshot each time the ledger has so many leaves more; for trials. */
     public EngineConfig snapshottingEach(long leaves) {
-        return new EngineConfig(nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, leaves, channels, documents);
+        return new EngineConfig(
+                nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, leaves, channels, documents);
     }
 
     /** The same node, that sends notices through these channels. */
     public EngineConfig notifying(List<NoticeChannel> ways) {
-        return new EngineConfig(nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, ways, documents);
+        return new EngineConfig(
+                nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, ways, documents);
     }
 
     /** The same node, that takes in documents by these rules. */
@@ -100,7 +144,8 @@ public record EngineConfig(
         Database own = database instanceof Database.Postgres server
                 ? server.in("shard_" + name)
                 : new Database.H2(folder.orElseThrow().resolve("h2"));
-        return new EngineConfig(nodeId, own, clock, services, checks, runJobs, recordKey, folder, snapshotEach, channels, documents);
+        return new EngineConfig(
+                nodeId, own, clock, services, checks, runJobs, recordKey, folder, snapshotEach, channels, documents);
     }
 
     /** How the office counts days; empty if none of its services starts clocks. */

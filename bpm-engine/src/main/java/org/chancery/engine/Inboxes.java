@@ -198,16 +198,14 @@ public interface Inboxes {
             Comparator<Row> urgency = Comparator.comparing(Row::urgency)
                     .thenComparing(row -> row.due().orElse(Instant.MAX))
                     .thenComparing(row -> row.task().created());
-            Comparator<Row> first =
-                    switch (by) {
-                        case URGENCY -> turned(urgency);
-                        case CREATED -> Comparator.comparing(row -> row.task().created(), natural());
-                        case TITLE -> Comparator.comparing(row -> row.task().title(), natural());
-                        case NUMBER -> Comparator.comparing(row -> row.task().caseNumber(), natural());
-                        case COLUMN ->
-                            Comparator.comparing(
-                                    row -> row.values().get(column), Comparator.nullsLast(this.<Value>natural()));
-                    };
+            Comparator<Row> first = switch (by) {
+                case URGENCY -> turned(urgency);
+                case CREATED -> Comparator.comparing(row -> row.task().created(), natural());
+                case TITLE -> Comparator.comparing(row -> row.task().title(), natural());
+                case NUMBER -> Comparator.comparing(row -> row.task().caseNumber(), natural());
+                case COLUMN ->
+                    Comparator.comparing(row -> row.values().get(column), Comparator.nullsLast(this.<Value>natural()));
+            };
             return first.thenComparing(urgency).thenComparing(row -> row.task().id());
         }
 

@@ -79,8 +79,7 @@ public interface Logins {
      * @param id up to 64 characters, unique among all
      * @param credential what proves it, as the console writes it
      */
-    record Passkey(
-            String id, String person, String name, String credential, Instant added, Optional<Use> lastUse) {}
+    record Passkey(String id, String person, String name, String credential, Instant added, Optional<Use> lastUse) {}
 
     /** Records a node's report, as one transition {@code logins} that names nobody. */
     @Changes

@@ -59,7 +59,8 @@ class BulkTest {
     static void allIsInOrder() {
         try (Engine stopping = engine) {
             LicenceNode.agrees(stopping);
-            assertThat(EngineNode.conformance(node.ledger, Locale.ENGLISH, Clock.systemUTC()).remarks())
+            assertThat(EngineNode.conformance(node.ledger, Locale.ENGLISH, Clock.systemUTC())
+                            .remarks())
                     .as("but that this model promises no date")
                     .allMatch(remark -> remark.kind() == ConformanceReport.Kind.OMISSION);
         }
@@ -123,7 +124,8 @@ class BulkTest {
                 Actor clerk = Workbench.person("p-clerk-" + at, "amr", Role.CLERK, "amr");
                 asked.add(clerks.submit(() -> {
                     together.await();
-                    return inboxes.next(clerk, ALL.in("22"), "").map(next -> next.row().task().id());
+                    return inboxes.next(clerk, ALL.in("22"), "")
+                            .map(next -> next.row().task().id());
                 }));
             }
         }
@@ -172,9 +174,7 @@ class BulkTest {
         ListedPermits.file(engine, "23", "came since", Map.of());
         run(bulk);
         assertThat(bulk.done()).isEqualTo(2);
-        assertThat(bulk.refused())
-                .map(one -> one.why().details().get("by"))
-                .containsExactly("p-wang", "p-chief");
+        assertThat(bulk.refused()).map(one -> one.why().details().get("by")).containsExactly("p-wang", "p-chief");
         assertThat(holders("23")).containsExactly("p-wang", "p-li", "p-chief", "p-li", "p-li", "", "");
 
         run(bulk.undo());

@@ -96,15 +96,21 @@ class ChangesByHandTest {
             assertThat(race)
                     .filteredOn(one -> one.state() == Future.State.SUCCESS)
                     .extracting(Future::resultNow)
-                    .containsExactly(
-                            office.engine.cases().view(OPERATOR, number).summary().title());
+                    .containsExactly(office.engine
+                            .cases()
+                            .view(OPERATOR, number)
+                            .summary()
+                            .title());
         }
 
         office.complete(AMR_LI, number);
         List<Variable> variables = operations.course(OPERATOR, number).variables();
         assertThat(variables)
                 .filteredOn(variable -> variable.lock().isPresent())
-                .extracting(Variable::name, Variable::value, variable -> variable.lock().get())
+                .extracting(
+                        Variable::name,
+                        Variable::value,
+                        variable -> variable.lock().get())
                 .containsExactly(
                         tuple("applicant", "", Lock.RESERVED),
                         tuple("capital", "7654", Lock.DECIDED),
@@ -115,7 +121,8 @@ class ChangesByHandTest {
         variables.stream()
                 .filter(variable -> variable.lock().isPresent())
                 .forEach(locked -> office.refuses(
-                        "operation.locked", () -> operations.edit(ADMIN, number, locked.name(), locked.value(), "9", WHY)));
+                        "operation.locked",
+                        () -> operations.edit(ADMIN, number, locked.name(), locked.value(), "9", WHY)));
         assertThat(office.remarks()).isEmpty();
     }
 
@@ -148,7 +155,10 @@ class ChangesByHandTest {
         assertThat(office.tokens(number)).containsExactly("send");
         office.runJobs();
         assertThat(office.tokens(number)).containsExactly("review");
-        assertThat(office.remarks()).as("each is one deviation, and no more").hasSize(3).allMatch(words -> words.contains("was changed by hand:"));
+        assertThat(office.remarks())
+                .as("each is one deviation, and no more")
+                .hasSize(3)
+                .allMatch(words -> words.contains("was changed by hand:"));
     }
 
     @Test
@@ -197,7 +207,8 @@ class ChangesByHandTest {
         Request bare = Request.migration("letter", 1, 2, Map.of());
         assertThat(operations.mappings(OPERATOR, bare))
                 .containsExactly(
-                        new Mapping("confirm", 1, Optional.empty(), List.of("approve"), Optional.of("operation.unmapped")),
+                        new Mapping(
+                                "confirm", 1, Optional.empty(), List.of("approve"), Optional.of("operation.unmapped")),
                         new Mapping("review", 2, Optional.of("review"), List.of(), Optional.empty()),
                         new Mapping("send", 1, Optional.of("send"), List.of(), Optional.empty()));
         office.refuses("operation.unmapped", () -> operations.dryRun(OPERATOR, bare));
@@ -223,7 +234,8 @@ class ChangesByHandTest {
         assertThat(operations.failures(OPERATOR, id)).containsExactly(new Failure(moving, "operation.unmapped", "pay"));
         assertThat(operations.course(OPERATOR, moving).version()).isOne();
 
-        String second = operations.services(OPERATOR).getFirst().versions().getFirst().definitionId();
+        String second =
+                operations.services(OPERATOR).getFirst().versions().getFirst().definitionId();
         assertThat(office.engine.cases().view(FOUNDER, reviewed.getLast()))
                 .extracting(Cases.View::definitionId, Cases.View::tokens)
                 .containsExactly(second, List.of("approve"));

@@ -110,15 +110,17 @@ class DutiesTest {
     void ofTwoWhoClaimAtOnceOneWinsAndTheOtherIsToldWho() {
         for (int round = 0; round < 5; round++) {
             String task = office.task(office.file("permit"), "check");
-            List<Throwable> refusals = DutyOffice.race(
-                            () -> office.tasks.claim(AMR_LI, task), () -> office.tasks.claim(AMR_WANG, task))
-                    .stream()
-                    .flatMap(Optional::stream)
-                    .toList();
+            List<Throwable> refusals =
+                    DutyOffice.race(() -> office.tasks.claim(AMR_LI, task), () -> office.tasks.claim(AMR_WANG, task))
+                            .stream()
+                            .flatMap(Optional::stream)
+                            .toList();
             assertThat(refusals)
                     .singleElement()
-                    .isInstanceOfSatisfying(EngineException.AlreadyDone.class, lost -> assertThat(lost.details())
-                            .containsEntry("by", holder(task).orElseThrow()));
+                    .isInstanceOfSatisfying(
+                            EngineException.AlreadyDone.class,
+                            lost -> assertThat(lost.details())
+                                    .containsEntry("by", holder(task).orElseThrow()));
         }
     }
 
@@ -310,7 +312,9 @@ class DutiesTest {
             all.saveDepartment(ADMIN, new Department("west", "amr", "西区分局", Set.of("65")));
             all.savePosition(ADMIN, new Position("west", "west", "登记岗", Set.of("amr"), Set.of()));
             all.place(ADMIN, "p-wang", "west", true);
-            all.substitute(AMR_LI, new Cover("p-li", "p-counter", Instant.EPOCH, Instant.now().plusSeconds(3600), Set.of()));
+            all.substitute(
+                    AMR_LI,
+                    new Cover("p-li", "p-counter", Instant.EPOCH, Instant.now().plusSeconds(3600), Set.of()));
             String number = Moving.file(engine, FOUNDER, "arrive", Moving.form("pine", "3101", ""));
             assertThat(node.engine().shards().of(number)).isEqualTo(MovingNode.EAST);
 

@@ -181,7 +181,8 @@ public final class DutyOffice implements AutoCloseable {
     static String code(Throwable thrown) {
         return switch (thrown) {
             case null -> "";
-            case EngineException.InvalidInput input -> input.problems().getFirst().code();
+            case EngineException.InvalidInput input ->
+                input.problems().getFirst().code();
             case EngineException.Failed failed -> failed.toString();
             case EngineException refusal -> refusal.code();
             default -> thrown.getCause() == null ? thrown.toString() : code(thrown.getCause());

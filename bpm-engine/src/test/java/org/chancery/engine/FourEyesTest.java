@@ -165,11 +165,13 @@ class FourEyesTest {
         String number = office.file("survey");
         List<String> both = List.of(office.task(number, "inside"), office.task(number, "outside"));
         both.forEach(task -> office.tasks.claim(AMR_LI, task));
-        var engine = (ProcessEngineConfigurationImpl) office.node.processEngine().getProcessEngineConfiguration();
+        var engine =
+                (ProcessEngineConfigurationImpl) office.node.processEngine().getProcessEngineConfiguration();
         office.refused(
                 "task.four-eyes",
-                () -> Acting.as(AMR_LI, () -> engine.getCommandExecutorTxRequired()
-                        .execute(context -> {
+                () -> Acting.as(
+                        AMR_LI,
+                        () -> engine.getCommandExecutorTxRequired().execute(context -> {
                             both.forEach(engine.getTaskService()::complete);
                             return both;
                         })));
@@ -219,23 +221,27 @@ class FourEyesTest {
         String instance = office.instance(checkedBy(ALMIGHTY));
         office.refused(
                 "task.four-eyes-course",
-                () -> Acting.as(ALMIGHTY, () -> runtime.createProcessInstanceModification(instance)
-                        .startAfterActivity("approve")
-                        .cancelAllForActivity("approve")
-                        .execute(true, true)));
+                () -> Acting.as(
+                        ALMIGHTY,
+                        () -> runtime.createProcessInstanceModification(instance)
+                                .startAfterActivity("approve")
+                                .cancelAllForActivity("approve")
+                                .execute(true, true)));
     }
 
     @Test
     void norDoesWhoeverLeftTheCheckOutApprove(@TempDir Path folder) {
         try (DutyOffice own = new DutyOffice(folder, Clock.systemUTC())) { // what is done by hand is a deviation
             String number = own.file("permit");
-            Acting.as(ALMIGHTY, () -> own.node
-                    .processEngine()
-                    .getRuntimeService()
-                    .createProcessInstanceModification(own.instance(number))
-                    .startBeforeActivity("approve")
-                    .cancelAllForActivity("check")
-                    .execute());
+            Acting.as(
+                    ALMIGHTY,
+                    () -> own.node
+                            .processEngine()
+                            .getRuntimeService()
+                            .createProcessInstanceModification(own.instance(number))
+                            .startBeforeActivity("approve")
+                            .cancelAllForActivity("check")
+                            .execute());
             own.refused("task.four-eyes", () -> own.complete(ALMIGHTY, number, "approve"));
             own.complete(AMR_LI, number, "approve");
         }
@@ -265,7 +271,8 @@ class FourEyesTest {
         List<Finding> found = new ArrayList<>();
         for (Leaf leaf : office.ledger.leaves(0, office.ledger.head().size())) {
             found.addAll(judge.read(
-                    leaf.index(), lie.apply(new String(leaf.publicPart(), UTF_8)).getBytes(UTF_8)));
+                    leaf.index(),
+                    lie.apply(new String(leaf.publicPart(), UTF_8)).getBytes(UTF_8)));
         }
         return found.stream().map(one -> one.code() + " " + one.element()).toList();
     }
@@ -277,10 +284,12 @@ class FourEyesTest {
         office.refused("case.second-notice", () -> office.complete(AMR_WANG, number, "figures"));
         office.refused(
                 "case.second-notice",
-                () -> Acting.as(ADMIN, () -> runtime.createProcessInstanceModification(office.instance(number))
-                        .cancelAllForActivity("mend")
-                        .startBeforeActivity("tell")
-                        .execute(true, true)));
+                () -> Acting.as(
+                        ADMIN,
+                        () -> runtime.createProcessInstanceModification(office.instance(number))
+                                .cancelAllForActivity("mend")
+                                .startBeforeActivity("tell")
+                                .execute(true, true)));
 
         office.complete(FOUNDER, number, "mend");
         office.complete(AMR_WANG, number, "figures");
@@ -311,12 +320,14 @@ class FourEyesTest {
                 .replace("[separateFrom=outside]", "[separateFrom=fork]")
                 .replace("[defectsNotice=mend]", "[defectsNotice=papers]");
         assertThatThrownBy(() -> office.node.models().deploy(ADMIN, "mistaken", DutyOffice.files(mistaken)))
-                .isInstanceOfSatisfying(ModelRefused.class, refused -> assertThat(refused.findings())
-                        .map(finding -> finding.code() + " " + finding.element())
-                        .containsExactly(
-                                "model.separate-from approve",
-                                "model.separate-from pay",
-                                "model.separate-from inside",
-                                "model.defects-notice tell"));
+                .isInstanceOfSatisfying(
+                        ModelRefused.class,
+                        refused -> assertThat(refused.findings())
+                                .map(finding -> finding.code() + " " + finding.element())
+                                .containsExactly(
+                                        "model.separate-from approve",
+                                        "model.separate-from pay",
+                                        "model.separate-from inside",
+                                        "model.defects-notice tell"));
     }
 }

@@ -62,7 +62,8 @@ class InboxesTest {
     static void allIsInOrder() {
         try (Engine stopping = engine) {
             LicenceNode.agrees(stopping);
-            assertThat(EngineNode.conformance(node.ledger, Locale.ENGLISH, Clock.systemUTC()).remarks())
+            assertThat(EngineNode.conformance(node.ledger, Locale.ENGLISH, Clock.systemUTC())
+                            .remarks())
                     .as("but that this model promises no date")
                     .allMatch(remark -> remark.kind() == ConformanceReport.Kind.OMISSION);
         }
@@ -209,7 +210,9 @@ class InboxesTest {
         duties.place(ADMIN, "p-local", "desk", true);
 
         assertThat(titles(local, ALL)).containsExactly("near");
-        assertThat(inboxes().choices(local).jurisdictions()).map(Inboxes.Place::code).containsExactly("1501");
+        assertThat(inboxes().choices(local).jurisdictions())
+                .map(Inboxes.Place::code)
+                .containsExactly("1501");
     }
 
     @Test
@@ -224,7 +227,12 @@ class InboxesTest {
         operaton().getTaskService().deleteCandidateGroup(task, "tax");
         assertThat(titles(TAX_ZHAO, here)).isEmpty();
 
-        String instance = operaton().getTaskService().createTaskQuery().taskId(task).singleResult().getProcessInstanceId();
+        String instance = operaton()
+                .getTaskService()
+                .createTaskQuery()
+                .taskId(task)
+                .singleResult()
+                .getProcessInstanceId();
         operaton().getRuntimeService().setVariable(instance, "capital", 7);
         assertThat(inboxes().rows(AMR_LI, Set.of(task)).getFirst().values()).containsEntry("capital", Value.of("7"));
         operaton().getRuntimeService().suspendProcessInstanceById(instance);
@@ -237,7 +245,13 @@ class InboxesTest {
         String number = file(
                 "17",
                 "天山乳业",
-                Map.of("address", "示范路88号", "citizen", "430102198809120125", "holders", List.of(Map.of("name", "阿依古丽"))));
+                Map.of(
+                        "address",
+                        "示范路88号",
+                        "citizen",
+                        "430102198809120125",
+                        "holders",
+                        List.of(Map.of("name", "阿依古丽"))));
         file("17", "other", Map.of("address", "别处"));
         String task = ListedPermits.task(engine, AMR_LI, number);
         Filter here = ALL.in("17");
@@ -300,9 +314,11 @@ class InboxesTest {
 
         assertThat(inboxes().saved(AMR_LI)).map(Saved::name).containsExactly("secret", "shared");
         Saved shared = inboxes().saved(AMR_WANG).getFirst();
-        assertThat(inboxes().saved(AMR_WANG)).containsExactly(new Saved(shared.id(), "shared", "amr", false, filter, sort));
+        assertThat(inboxes().saved(AMR_WANG))
+                .containsExactly(new Saved(shared.id(), "shared", "amr", false, filter, sort));
         assertThat(inboxes().saved(TAX_ZHAO)).isEmpty();
-        List<String> rows = new Transactions((ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration())
+        List<String> rows = new Transactions(
+                        (ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration())
                 .run(connection -> Sql.ask(
                         connection,
                         "select SEALED_ from CH_FILTER",
@@ -314,7 +330,10 @@ class InboxesTest {
         refused(() -> inboxes().save(AMR_LI, "x", "", ALL.searching(CITIZEN), sort), "task.filter-search");
         refused(() -> inboxes().save(FOUNDER, "x", "", ALL, sort), "task.inbox-staff");
         refused(() -> inboxes().discard(AMR_WANG, shared.id()), "task.filter-owner");
-        refused(() -> inboxes().discard(CHIEF, inboxes().saved(AMR_LI).getFirst().id()), "not-found");
+        refused(
+                () -> inboxes()
+                        .discard(CHIEF, inboxes().saved(AMR_LI).getFirst().id()),
+                "not-found");
         inboxes().discard(CHIEF, shared.id());
         assertThat(inboxes().saved(AMR_LI)).map(Saved::name).containsExactly("secret");
     }

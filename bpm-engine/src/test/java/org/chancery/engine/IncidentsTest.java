@@ -59,7 +59,8 @@ class IncidentsTest {
     }
 
     private DryRun dryRun() {
-        return office.operations().dryRun(OPERATOR, Request.retry(causes().getFirst().id()));
+        return office.operations()
+                .dryRun(OPERATOR, Request.retry(causes().getFirst().id()));
     }
 
     private static boolean tells(Leaf leaf, String type) {
@@ -96,7 +97,9 @@ class IncidentsTest {
         }
 
         assertThat(progress).isSorted().anyMatch(done -> done > 0 && done < 500);
-        assertThat(office.batch(id)).extracting(Batch::total, Batch::done, Batch::failed).containsExactly(500L, 500L, 0L);
+        assertThat(office.batch(id))
+                .extracting(Batch::total, Batch::done, Batch::failed)
+                .containsExactly(500L, 500L, 0L);
         assertThat(causes()).isEmpty();
         assertThat(records("retried")).isEqualTo(500);
         assertThat(office.runJobs()).isZero();
@@ -113,12 +116,16 @@ class IncidentsTest {
         List<String> numbers = stuck(3);
         DryRun shown = dryRun();
         String late = stuck(1).getFirst();
-        Incident first = office.operations().course(OPERATOR, numbers.getFirst()).incidents().getFirst();
+        Incident first = office.operations()
+                .course(OPERATOR, numbers.getFirst())
+                .incidents()
+                .getFirst();
         assertThat(office.operations().trace(OPERATOR, first.id()).orElseThrow())
                 .contains("Mending")
                 .doesNotContain("Aygul");
         office.operations().retry(ADMIN, first.id(), Ground.FAULT_SOUGHT);
-        office.refuses("operation.not-stuck", () -> office.operations().retry(OPERATOR, first.id(), Ground.FAULT_SOUGHT));
+        office.refuses(
+                "operation.not-stuck", () -> office.operations().retry(OPERATOR, first.id(), Ground.FAULT_SOUGHT));
 
         String id = office.order(shown);
         assertThat(office.finished(id)).extracting(Batch::done, Batch::failed).containsExactly(2L, 1L);
@@ -166,7 +173,8 @@ class IncidentsTest {
         assertThat(office.finished(id)).extracting(Batch::done, Batch::failed).containsExactly(12L, 0L);
         numbers.forEach(number -> assertThat(office.steps(number, "retried")).hasSize(1));
         office.refuses(
-                "operation.batch-state", () -> office.operations().steer(OPERATOR, id, Steering.PAUSE, Ground.MAINTENANCE));
+                "operation.batch-state",
+                () -> office.operations().steer(OPERATOR, id, Steering.PAUSE, Ground.MAINTENANCE));
 
         assertThat(office.runJobs()).isEqualTo(12);
         DryRun again = dryRun();
@@ -176,9 +184,13 @@ class IncidentsTest {
         office.operations().steer(OPERATOR, second, Steering.PAUSE, Ground.MAINTENANCE);
         ledger.afterCommit(leaf -> {});
         Batch paused = office.batch(second);
-        String other = office.order(new DryRun(again.request(), List.of(again.items().getLast()), 0));
+        String other =
+                office.order(new DryRun(again.request(), List.of(again.items().getLast()), 0));
         assertThat(office.finished(other).done()).as("the worker has come by").isOne();
-        assertThat(office.batch(second)).isEqualTo(paused).extracting(Batch::state).isEqualTo(State.PAUSED);
+        assertThat(office.batch(second))
+                .isEqualTo(paused)
+                .extracting(Batch::state)
+                .isEqualTo(State.PAUSED);
         office.operations().steer(OPERATOR, second, Steering.CANCEL, Ground.MAINTENANCE);
         office.refuses(
                 "operation.batch-state",
@@ -192,8 +204,13 @@ class IncidentsTest {
         String paid = office.sent();
         office.complete(AMR_LI, paid);
         office.complete(AMR_WANG, paid);
-        ExternalTaskService workers = ((EngineNode) office.engine).processEngine().getExternalTaskService();
-        String task = workers.fetchAndLock(1, "w").topic("it-pay", 60_000).execute().getFirst().getId();
+        ExternalTaskService workers =
+                ((EngineNode) office.engine).processEngine().getExternalTaskService();
+        String task = workers.fetchAndLock(1, "w")
+                .topic("it-pay", 60_000)
+                .execute()
+                .getFirst()
+                .getId();
         workers.handleFailure(task, "w", "the bank is closed", 0, 0);
         stuck(2);
         Operations operations = office.operations();
@@ -213,7 +230,8 @@ class IncidentsTest {
             office.refuses("operation.role", () -> operations.order(other, "", dryRun(), Ground.FAULT_MENDED));
         }
         operations.retry(OPERATOR, task, Ground.FAULT_MENDED);
-        assertThat(workers.fetchAndLock(1, "w").topic("it-pay", 60_000).execute()).hasSize(1);
+        assertThat(workers.fetchAndLock(1, "w").topic("it-pay", 60_000).execute())
+                .hasSize(1);
         assertThat(causes()).hasSize(1);
         assertThat(office.remarks()).isEmpty();
     }

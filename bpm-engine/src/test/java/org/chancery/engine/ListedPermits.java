@@ -87,7 +87,10 @@ final class ListedPermits {
     }
 
     static List<Row> rows(Engine engine, Actor actor, Filter filter, Sort sort) {
-        return engine.workplace().inboxes().page(actor, filter, sort, 0, Tasks.MOST).rows();
+        return engine.workplace()
+                .inboxes()
+                .page(actor, filter, sort, 0, Tasks.MOST)
+                .rows();
     }
 
     /** Of all that match, most urgent first. */

@@ -92,8 +92,10 @@ class LoginsTest {
         assertThat(all()).containsExactly(LEFT, GUESSED, CAME);
         assertThat(logins.hasEnded("s1")).isTrue();
         assertThat(logins.guest("p-li")).contains("Li");
-        assertThat(logins.entries(AUDITOR, Optional.empty(), true, 0, 50)).containsExactly(new Seen("voter-2", GUESSED));
-        assertThat(logins.entries(AMR_LI, Optional.of("p-li"), false, 1, 50)).containsExactly(new Seen("voter-2", CAME));
+        assertThat(logins.entries(AUDITOR, Optional.empty(), true, 0, 50))
+                .containsExactly(new Seen("voter-2", GUESSED));
+        assertThat(logins.entries(AMR_LI, Optional.of("p-li"), false, 1, 50))
+                .containsExactly(new Seen("voter-2", CAME));
         for (Optional<String> whose : List.of(Optional.of("p-li"), Optional.of(""), Optional.<String>empty())) {
             assertThatThrownBy(() -> logins.entries(AMR_WANG, whose, false, 0, 50))
                     .hasMessage("logins.auditors-only");
@@ -117,7 +119,10 @@ class LoginsTest {
         agrees(engine);
 
         behindItsBack("delete from CH_LOGIN where OUTCOME_ = 'REFUSED'");
-        assertThat(engine.audit(AUDITOR).differences()).singleElement().asString().contains("CH_LOGIN");
+        assertThat(engine.audit(AUDITOR).differences())
+                .singleElement()
+                .asString()
+                .contains("CH_LOGIN");
     }
 
     @Test

@@ -167,7 +167,8 @@ class NoticesTest {
         office.pass(DAY.plusMinutes(1));
         until("the first delay", () -> handed(number).size() == 2);
         assertThat(newest(applicant).due())
-                .isEqualTo(office.engine.cases().view(applicant, number).summary().statutory());
+                .isEqualTo(
+                        office.engine.cases().view(applicant, number).summary().statutory());
         office.pass(DAY.multipliedBy(2));
         until("the second delay", () -> newest(applicant).due().isEmpty());
 
@@ -182,8 +183,10 @@ class NoticesTest {
         String again = fileAndSendTo(applicant, "mail", "busy");
         String never = fileAndSendTo(refused, "mail", "nobody");
         String perhaps = fileAndSendTo(doubted, "mail", "broken");
-        until("first attempts", () -> Stream.of(again, never, perhaps)
-                .noneMatch(number -> handed(number).isEmpty()));
+        until(
+                "first attempts",
+                () -> Stream.of(again, never, perhaps)
+                        .noneMatch(number -> handed(number).isEmpty()));
         delivered(refused, Delivery.NOT_SENT);
         delivered(applicant, Delivery.WAITING);
 

@@ -80,8 +80,7 @@ class PapersTest {
     }
 
     private static void start() {
-        DocumentRules rules =
-                new DocumentRules(LARGEST, 3, Set.of(Type.PDF, Type.OFD), Optional.of(PapersTest::scan));
+        DocumentRules rules = new DocumentRules(LARGEST, 3, Set.of(Type.PDF, Type.OFD), Optional.of(PapersTest::scan));
         engine = EngineNode.start(node.config(LicenceParts.withPersons()).taking(rules), node.ledger, node.keys);
         papers = engine.workplace().papers();
     }
@@ -101,7 +100,8 @@ class PapersTest {
             LicenceNode.agrees(closing);
             Judge judge = closing.judge();
             for (long leaf = 0; leaf < leaves(); leaf++) {
-                assertThat(judge.judge(leaf, node.ledger.leaf(leaf).publicPart())).isEmpty();
+                assertThat(judge.judge(leaf, node.ledger.leaf(leaf).publicPart()))
+                        .isEmpty();
             }
         }
     }
@@ -343,7 +343,8 @@ class PapersTest {
         List<String> shown = new ArrayList<>();
         for (Document document : papers.folder(reader, number).documents()) {
             if (document.state() == State.SHOWN) {
-                assertThat(papers.content(reader, number, document.id()).bytes()).hasSize(document.size());
+                assertThat(papers.content(reader, number, document.id()).bytes())
+                        .hasSize(document.size());
                 shown.add(document.id());
             } else {
                 assertThat(document.name() + document.salt()).isEmpty();
@@ -356,7 +357,8 @@ class PapersTest {
     private void erase(String field) {
         Erasures erasures = engine.erasures();
         String person = erasures.persons(OFFICER, number).stream()
-                .filter(one -> one.fields().stream().anyMatch(each -> each.name().equals(field)))
+                .filter(one ->
+                        one.fields().stream().anyMatch(each -> each.name().equals(field)))
                 .findFirst()
                 .orElseThrow()
                 .id();

@@ -118,7 +118,8 @@ final class Permit implements AutoCloseable {
                 "permit",
                 Workbench.files("permit.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE, "look.form", LOOK),
                 Map.of("promise", promise, "ask", ask));
-        EngineConfig.Database database = TrialDatabase.in(folder.resolve(UUID.randomUUID().toString()));
+        EngineConfig.Database database =
+                TrialDatabase.in(folder.resolve(UUID.randomUUID().toString()));
         return EngineNode.start(
                 new EngineConfig("engine-1", database, clock, List.of(bundle), Map.of(), false).notifying(channels),
                 ledger,

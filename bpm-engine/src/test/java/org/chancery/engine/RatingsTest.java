@@ -145,7 +145,8 @@ class RatingsTest {
         assertThat(office.ledger.head().size()).as("rating and follow-up").isEqualTo(before + 1);
         assertThat(new String(office.ledger.leaf(before).publicPart(), StandardCharsets.UTF_8))
                 .contains("\"rated\"", "\"look\"")
-                .doesNotContain(filing.get("case").asText(), filing.at("/actor/key").asText())
+                .doesNotContain(
+                        filing.get("case").asText(), filing.at("/actor/key").asText())
                 .doesNotContain(number, COMMENT, "13900000000");
         assertThat(cases.trail(AUDITOR, number)).isEqualTo(trail);
         assertThat(cases.view(AMR_LI, number)).isEqualTo(view);

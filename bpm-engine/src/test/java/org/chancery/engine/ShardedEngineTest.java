@@ -108,14 +108,18 @@ class ShardedEngineTest {
             if (suspended) {
                 refused(() -> file("rowan 3", "3101"), "case.service-suspended");
             }
-            Operations.DryRun shown = operations.dryRun(ADMIN, Operations.Request.suspension("leave", version, suspended));
+            Operations.DryRun shown =
+                    operations.dryRun(ADMIN, Operations.Request.suspension("leave", version, suspended));
             String id = UUID.randomUUID().toString();
             operations.order(ADMIN, id, shown, Operations.Ground.MAINTENANCE);
             LicenceNode.until(
-                    "the batch is done", () -> operations.batch(ADMIN, id).orElseThrow().state() == Operations.State.FINISHED);
+                    "the batch is done",
+                    () -> operations.batch(ADMIN, id).orElseThrow().state() == Operations.State.FINISHED);
 
-            assertThat(operations.batches(ADMIN).getFirst().done()).isEqualTo(shown.items().size());
-            assertThat(filed).allMatch(number -> operations.course(ADMIN, number).suspended() == suspended);
+            assertThat(operations.batches(ADMIN).getFirst().done())
+                    .isEqualTo(shown.items().size());
+            assertThat(filed)
+                    .allMatch(number -> operations.course(ADMIN, number).suspended() == suspended);
         }
     }
 

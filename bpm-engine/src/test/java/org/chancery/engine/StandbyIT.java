@@ -94,7 +94,8 @@ class StandbyIT extends OnThreeNodes {
         String task = task(there, AMR_LI, number);
         Inboxes inboxes = there.workplace().inboxes();
         Inboxes.Filter mine = Inboxes.Filter.of(Inboxes.Whose.MINE);
-        assertThat(inboxes.next(AMR_LI, Inboxes.Filter.of(Inboxes.Whose.TO_DO), "")).isPresent();
+        assertThat(inboxes.next(AMR_LI, Inboxes.Filter.of(Inboxes.Whose.TO_DO), ""))
+                .isPresent();
         assertThat(inboxes.ids(AMR_LI, mine)).containsExactly(task);
         inboxes.move(AMR_LI, new Inboxes.Move(task, AMR_LI.personId(), ""));
         assertThat(inboxes.ids(AMR_LI, mine)).isEmpty();

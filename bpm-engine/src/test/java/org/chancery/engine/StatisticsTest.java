@@ -62,8 +62,8 @@ class StatisticsTest {
     static void start(@TempDir Path folder) {
         InMemoryLedger main = new InMemoryLedger();
         main.sides(new InMemorySides());
-        EngineConfig config =
-                new EngineConfig("engine-1", TrialDatabase.in(folder), TIME, List.of(Permits.bundle()), Map.of(), false);
+        EngineConfig config = new EngineConfig(
+                "engine-1", TrialDatabase.in(folder), TIME, List.of(Permits.bundle()), Map.of(), false);
         engine = ShardedEngine.start(config, main, new KeysInMemory());
         engine.shards().add(ADMIN, "east", Set.of("31"));
         PATIENT.on(() -> engine.shards().engine("east"));
@@ -74,7 +74,9 @@ class StatisticsTest {
     @AfterAll
     static void stop() {
         try (ShardedEngine stopping = engine) {
-            stopping.shards().all().forEach(shard -> LicenceNode.agrees(shard.engine().orElseThrow()));
+            stopping.shards()
+                    .all()
+                    .forEach(shard -> LicenceNode.agrees(shard.engine().orElseThrow()));
         } finally {
             ClockUtil.reset();
         }
@@ -201,7 +203,8 @@ class StatisticsTest {
         file("dispatch", WEST);
         file("dispatch", WEST);
         ManagementService jobs = processEngine(Shards.MAIN).getManagementService();
-        jobs.setJobRetries(jobs.createJobQuery().activityId("send").list().getFirst().getId(), 0);
+        jobs.setJobRetries(
+                jobs.createJobQuery().activityId("send").list().getFirst().getId(), 0);
 
         assertThat(figures.steps(OPERATOR, "dispatch", model, period()))
                 .extracting(Step::element, Step::now)
@@ -227,7 +230,8 @@ class StatisticsTest {
         for (String wrong : List.of(
                 Permits.BPMN.replace("PT1H", "1 hour"),
                 Permits.BPMN.replace("PT1H", "PT0S"),
-                Permits.BPMN.replace("name=\"jurisdiction\" value=\"district\"", "name=\"targetDuration\" value=\"P1D\""))) {
+                Permits.BPMN.replace(
+                        "name=\"jurisdiction\" value=\"district\"", "name=\"targetDuration\" value=\"P1D\""))) {
             assertThatThrownBy(() -> deploy(wrong))
                     .isInstanceOf(EngineException.ModelRefused.class)
                     .hasMessageContaining("model.target");
@@ -249,7 +253,10 @@ class StatisticsTest {
     }
 
     private static String deploy(String bpmn) {
-        return engine.models().deploy(ANALYST, "permits", Permits.files(bpmn)).getFirst().sha256();
+        return engine.models()
+                .deploy(ANALYST, "permits", Permits.files(bpmn))
+                .getFirst()
+                .sha256();
     }
 
     private static String file(String service, String district) {

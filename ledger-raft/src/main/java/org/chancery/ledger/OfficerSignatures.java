@@ -25,7 +25,8 @@ public final class OfficerSignatures {
      */
     public static String sign(LogKeys.Officer officer, String text) {
         if (!Files.exists(officer.file())) {
-            throw new LedgerException.Unavailable("Nothing was signed: there is no key in " + officer.file() + ".", null);
+            throw new LedgerException.Unavailable(
+                    "Nothing was signed: there is no key in " + officer.file() + ".", null);
         }
         SigningKey key = SigningKey.open(officer.file(), KeyOrder.ROLE, officer.name());
         int id = new VerifierKey(officer.name(), key.publicKey()).keyId();
@@ -39,7 +40,8 @@ public final class OfficerSignatures {
      * cannot be read. Lines that are no signatures count for nothing.
      */
     public static long count(Path officers, String text, List<String> lines) {
-        List<SignedNote> notes = lines.stream().flatMap(line -> note(text, line)).toList();
+        List<SignedNote> notes =
+                lines.stream().flatMap(line -> note(text, line)).toList();
         try {
             return Officers.parse(Files.readString(officers)).all().stream()
                     .filter(Officers.Officer::holdsOffice)
@@ -54,7 +56,8 @@ public final class OfficerSignatures {
 
     private static Stream<SignedNote> note(String text, String line) {
         try {
-            return Stream.of(new SignedNote(text, SignedNote.parse(text + "\n" + line + "\n").signatures()));
+            return Stream.of(new SignedNote(
+                    text, SignedNote.parse(text + "\n" + line + "\n").signatures()));
         } catch (MalformedTextException e) {
             return Stream.empty();
         }

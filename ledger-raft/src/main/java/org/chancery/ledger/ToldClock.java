@@ -162,8 +162,8 @@ public final class ToldClock {
 
     private void paused(Map<String, Object> told, Instant recorded) {
         require(dates.isPresent() && pauses.size() < MOST_GROUNDS);
-        Pause pause = new Pause(
-                text(told, "ground"), Instant.parse(text(told, "from")), Instant.parse(text(told, "until")));
+        Pause pause =
+                new Pause(text(told, "ground"), Instant.parse(text(told, "from")), Instant.parse(text(told, "until")));
         boolean listed = terms.orElseThrow().grounds().containsKey(pause.ground());
         if (!listed
                 || pauses.stream().anyMatch(before -> before.ground().equals(pause.ground()))
@@ -229,7 +229,8 @@ public final class ToldClock {
             }
         }
         int more = extended ? known.extension().map(Period::days).orElse(0) : 0;
-        Period law = new Period(known.statutory().days() + more, known.statutory().kind());
+        Period law =
+                new Period(known.statutory().days() + more, known.statutory().kind());
         Instant statutory = days.end(known.from(), law, pauses);
         Instant promised = days.end(known.from(), known.promised(), pauses);
         dates = Optional.of(new Dates(promised.isAfter(statutory) ? statutory : promised, statutory));

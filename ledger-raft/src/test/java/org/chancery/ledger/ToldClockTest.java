@@ -101,7 +101,8 @@ class ToldClockTest {
 
     @Test
     void whatCannotBeReadOrNeverEnds() {
-        assertThat(told(at(3, 2), Map.of("type", "clock-started", "grounds", 7))).containsExactly(Fault.INCOMPLETE);
+        assertThat(told(at(3, 2), Map.of("type", "clock-started", "grounds", 7)))
+                .containsExactly(Fault.INCOMPLETE);
         assertThat(resumed(at(3, 2), at(3, 2))).containsExactly(Fault.INCOMPLETE);
         paused("LUNCH", at(3, 2), Instant.MAX, at(3, 2));
         assertThat(dates(3, 5)).containsExactly(Fault.INCOMPLETE);
@@ -131,7 +132,10 @@ class ToldClockTest {
 
     private List<Fault> dates(int promised, int statutory) {
         Map<String, String> facts = Map.of(
-                "promised", at(promised, 10).toString(), "statutory", at(statutory, 10).toString());
+                "promised",
+                at(promised, 10).toString(),
+                "statutory",
+                at(statutory, 10).toString());
         return told(at(2, 1), Map.of("type", "deadlines", "facts", facts));
     }
 

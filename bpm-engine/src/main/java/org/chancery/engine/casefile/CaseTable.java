@@ -126,7 +126,8 @@ public final class CaseTable {
             if (!seat.groups().isEmpty()) {
                 worked.append(" or " + seat.covers("c", values)
                         + " and exists (select 1 from ACT_HI_IDENTITYLINK l where l.ROOT_PROC_INST_ID_ = c.ROOT_ID_"
-                        + " and l.TYPE_ = 'candidate' and l.GROUP_ID_ in (" + marks(seat.groups().size()) + "))");
+                        + " and l.TYPE_ = 'candidate' and l.GROUP_ID_ in ("
+                        + marks(seat.groups().size()) + "))");
                 values.addAll(seat.groups());
             }
         }

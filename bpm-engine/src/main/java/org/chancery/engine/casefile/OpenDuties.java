@@ -26,7 +26,8 @@ public final class OpenDuties {
 
     /** @return task id to duty; a task that is completed at this moment is offered to nobody */
     public Map<String, Duty> of(List<Task> tasks) {
-        return of(tasks.stream().collect(Collectors.toMap(Task::getId, task -> Optional.ofNullable(task.getAssignee()))));
+        return of(
+                tasks.stream().collect(Collectors.toMap(Task::getId, task -> Optional.ofNullable(task.getAssignee()))));
     }
 
     /** @param tasks task id to the person id of its holder */

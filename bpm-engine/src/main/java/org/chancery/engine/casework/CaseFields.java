@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.chancery.engine.Cases.Field;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.FieldTable;
-import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.model.ProcessFile;
+import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.HistoryService;
 

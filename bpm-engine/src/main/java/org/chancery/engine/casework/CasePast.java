@@ -15,10 +15,10 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casework.CasePosition.Visit;
-import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.engine.casework.PastRows.Row;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 

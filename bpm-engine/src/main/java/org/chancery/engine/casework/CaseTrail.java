@@ -17,9 +17,9 @@ import org.chancery.engine.Cases.Step;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseLeaves;
-import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -171,7 +171,8 @@ final class CaseTrail {
     private static void put(Map<String, Object> transition, String path, Object value) {
         int dot = path.indexOf('.');
         String outer = dot < 0 ? "" : path.substring(0, dot);
-        Map<String, Object> at = Set.of("facts", "was", "now").contains(outer) ? transition : within(transition, "decision");
+        Map<String, Object> at =
+                Set.of("facts", "was", "now").contains(outer) ? transition : within(transition, "decision");
         (dot < 0 ? at : within(at, outer)).put(path.substring(dot + 1), value);
     }
 

@@ -88,7 +88,8 @@ public final class Casework {
         Map<Object, Object> beans = new HashMap<>(Map.of(Messaging.WORK, new SendMessage(shard, CaseListener::number)));
         for (ServiceBundle service : config.services()) {
             for (Map.Entry<String, Work> work : service.works().entrySet()) {
-                WorkDelegate delegate = new WorkDelegate(work.getValue(), keys, shard, config.clock(), config.counting());
+                WorkDelegate delegate =
+                        new WorkDelegate(work.getValue(), keys, shard, config.clock(), config.counting());
                 if (beans.put(work.getKey(), delegate) != null) {
                     throw new IllegalArgumentException("two services offer work named '" + work.getKey() + "'");
                 }
@@ -186,7 +187,18 @@ public final class Casework {
         Erasures erasures =
                 new ErasureDesk(transactions, models, keys, config.clock(), carrying, new Certificates(ledger));
         Workplace workplace = new WorkplaceDesks(
-                        config, shard, ledger, opening, keys, engine, transactions, models, rights, cases, tasks, rounds)
+                        config,
+                        shard,
+                        ledger,
+                        opening,
+                        keys,
+                        engine,
+                        transactions,
+                        models,
+                        rights,
+                        cases,
+                        tasks,
+                        rounds)
                 .open();
         return new Faces(
                 new Desks(

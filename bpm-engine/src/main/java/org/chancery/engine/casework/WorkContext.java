@@ -37,7 +37,8 @@ final class WorkContext implements Work.Context {
     private final Clock clock;
     private final Optional<Counting> counting;
 
-    WorkContext(DelegateExecution execution, PersonKeys keys, OwnShard shard, Clock clock, Optional<Counting> counting) {
+    WorkContext(
+            DelegateExecution execution, PersonKeys keys, OwnShard shard, Clock clock, Optional<Counting> counting) {
         this.execution = execution;
         this.connection = Transactions.connection(Context.getCommandContext());
         this.keys = keys;

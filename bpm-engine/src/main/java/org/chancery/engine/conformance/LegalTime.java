@@ -48,15 +48,14 @@ final class LegalTime {
     }
 
     private void found(Step step, ToldClock.Objection objection) {
-        String code =
-                switch (objection.fault()) {
-                    case DATE -> "clock-date";
-                    case PAUSE -> "clock-pause";
-                    case EXTENSION -> "clock-extension";
-                    case TIME -> "clock-time";
-                    case ESCALATION -> "clock-escalation";
-                    case INCOMPLETE -> "clock-incomplete";
-                };
+        String code = switch (objection.fault()) {
+            case DATE -> "clock-date";
+            case PAUSE -> "clock-pause";
+            case EXTENSION -> "clock-extension";
+            case TIME -> "clock-time";
+            case ESCALATION -> "clock-escalation";
+            case INCOMPLETE -> "clock-incomplete";
+        };
         findings.deviation(step, "", code, objection.details());
     }
 }

@@ -52,6 +52,7 @@ final class Separation {
                         .anyMatch(persons::contains))
                 .findFirst()
                 .ifPresent(other -> findings.deviation(step, node.id(), "same-person", Map.of("first", other)));
-        hands.computeIfAbsent(List.of(process, node.id()), key -> new HashSet<>()).addAll(persons);
+        hands.computeIfAbsent(List.of(process, node.id()), key -> new HashSet<>())
+                .addAll(persons);
     }
 }

@@ -100,8 +100,8 @@ public final class CaseClock {
 
     void pause(Limits.Ground ground, Counting counting) {
         Course course = course();
-        Pause pause =
-                new Pause(ground, now, counting.end(now, course.limits().grounds().get(ground), List.of()));
+        Pause pause = new Pause(
+                ground, now, counting.end(now, course.limits().grounds().get(ground), List.of()));
         record.paused(pause);
         keep(course.paused(pause), counting);
     }

@@ -16,7 +16,12 @@ import org.chancery.engine.Limits.Days;
  * @param open whether the end of its last pause is still to be recorded
  */
 record Course(
-        Limits limits, Instant from, List<Pause> pauses, boolean open, boolean extended, Map<Limit, Instant> escalated) {
+        Limits limits,
+        Instant from,
+        List<Pause> pauses,
+        boolean open,
+        boolean extended,
+        Map<Limit, Instant> escalated) {
 
     static Course started(Limits limits, Instant from) {
         return new Course(limits, from, List.of(), false, false, Map.of());

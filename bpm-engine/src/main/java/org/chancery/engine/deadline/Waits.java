@@ -72,8 +72,7 @@ record Waits(Connection connection, DeployedFiles files) {
     private Optional<Open> step(String table, String element, Reason reason, CaseFile file) {
         return Sql.ask(
                         connection,
-                        "select e.PROC_DEF_ID_, t." + element + " from " + table + " t" + OF_CASE
-                                + " order by t.ID_",
+                        "select e.PROC_DEF_ID_, t." + element + " from " + table + " t" + OF_CASE + " order by t.ID_",
                         row -> new Open(
                                 "",
                                 reason,

@@ -44,7 +44,13 @@ record WatchLists(Connection connection, Standings standings) {
         Instant now = standings.now();
         return switch (watch) {
             case AT_RISK ->
-                find("PROMISED_AT_", "", RUNNING + " and c.PROMISED_AT_ >= ? and c.AT_RISK_AT_ <= ?", departments, now, now);
+                find(
+                        "PROMISED_AT_",
+                        "",
+                        RUNNING + " and c.PROMISED_AT_ >= ? and c.AT_RISK_AT_ <= ?",
+                        departments,
+                        now,
+                        now);
             case LATE -> find("PROMISED_AT_", "", RUNNING + " and c.PROMISED_AT_ < ?", departments, now);
             case CLOSED_LATE -> find("CLOSED_LATE_AT_", " desc", "c.CLOSED_LATE_AT_ >= 0", departments);
         };

@@ -94,7 +94,9 @@ record Handovers(TaskDesk tasks) {
     }
 
     private static boolean mayAssign(TaskRights rights) {
-        return rights.oversees() && !rights.isOwnCase() && !rights.duty().groups().isEmpty();
+        return rights.oversees()
+                && !rights.isOwnCase()
+                && !rights.duty().groups().isEmpty();
     }
 
     private static boolean mayDelegate(TaskRights rights) {

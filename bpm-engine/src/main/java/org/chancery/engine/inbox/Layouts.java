@@ -36,9 +36,12 @@ record Layouts(DeployedFiles files) {
     }
 
     Stream<FormField> fields(Tasks.Task task, boolean personal) {
-        return Optional.ofNullable(files.process(task.definitionId()).taskForms().get(task.element())).stream()
+        return Optional.ofNullable(
+                        files.process(task.definitionId()).taskForms().get(task.element()))
+                .stream()
                 .flatMap(form -> files.form(task.definitionId(), form).fields().stream())
                 .filter(field -> field.personal() == personal)
-                .filter(field -> field.kind() == FormField.Kind.TEXT || personal && field.kind() == FormField.Kind.LIST);
+                .filter(field ->
+                        field.kind() == FormField.Kind.TEXT || personal && field.kind() == FormField.Kind.LIST);
     }
 }

@@ -36,7 +36,8 @@ record Offers(Layouts layouts) {
         }
         Map<String, Column> columns = new LinkedHashMap<>();
         services.forEach((definition, service) -> layouts.columns(definition)
-                .forEach(field -> columns.putIfAbsent(service + " " + field.key(), column(service, definition, field))));
+                .forEach(
+                        field -> columns.putIfAbsent(service + " " + field.key(), column(service, definition, field))));
         return new Choices(
                 List.copyOf(steps.values()),
                 List.copyOf(places.values()),

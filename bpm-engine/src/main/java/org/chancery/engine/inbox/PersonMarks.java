@@ -130,7 +130,9 @@ final class PersonMarks {
         try {
             Mac mac = Mac.getInstance(HMAC);
             mac.init(secret);
-            return ByteBuffer.wrap(mac.doFinal(plain.getBytes(StandardCharsets.UTF_8))).getInt() >>> Byte.SIZE;
+            return ByteBuffer.wrap(mac.doFinal(plain.getBytes(StandardCharsets.UTF_8)))
+                            .getInt()
+                    >>> Byte.SIZE;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
         }

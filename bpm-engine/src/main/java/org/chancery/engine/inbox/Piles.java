@@ -18,7 +18,10 @@ final class Piles {
     record Pile(Kind kind, List<OpenTask> tasks, int[] applicants) {
 
         Pile(Kind kind, List<OpenTask> tasks) {
-            this(kind, tasks, tasks.stream().mapToInt(open -> open.applicantHash).toArray());
+            this(
+                    kind,
+                    tasks,
+                    tasks.stream().mapToInt(open -> open.applicantHash).toArray());
         }
 
         /** False only if this person has filed none of their cases. */
@@ -98,7 +101,8 @@ final class Piles {
     synchronized List<Pile> of(Collection<String> taskIds) {
         return taskIds.stream()
                 .filter(byTask::containsKey)
-                .map(id -> new Pile(byTask.get(id).kind, List.of(byTask.get(id).tasks.get(id))))
+                .map(id -> new Pile(
+                        byTask.get(id).kind, List.of(byTask.get(id).tasks.get(id))))
                 .toList();
     }
 

@@ -52,6 +52,10 @@ record Reach(Standing standing) {
     private Seen seen(Kind kind, List<OpenTask> tasks, Seat seat) {
         Optional<String> whose = Optional.of(seat.personId());
         boolean mine = kind.duty().holder().equals(whose) || kind.duty().isHeldBy(standing.actor());
-        return new Seen(kind, tasks, mine, whose.filter(person -> !person.equals(standing.actor().personId())));
+        return new Seen(
+                kind,
+                tasks,
+                mine,
+                whose.filter(person -> !person.equals(standing.actor().personId())));
     }
 }

@@ -115,13 +115,12 @@ final class Sight {
     private static boolean fits(Filter filter, Seen pile) {
         Kind kind = pile.kind();
         boolean free = kind.duty().holder().isEmpty();
-        boolean whose =
-                switch (filter.whose()) {
-                    case TO_DO -> pile.mine() || free;
-                    case MINE -> pile.mine();
-                    case GROUPS -> true;
-                    case UNASSIGNED -> free;
-                };
+        boolean whose = switch (filter.whose()) {
+            case TO_DO -> pile.mine() || free;
+            case MINE -> pile.mine();
+            case GROUPS -> true;
+            case UNASSIGNED -> free;
+        };
         return whose
                 && (filter.service().isEmpty() || filter.service().equals(kind.service()))
                 && (filter.step().isEmpty() || filter.step().equals(kind.element()))

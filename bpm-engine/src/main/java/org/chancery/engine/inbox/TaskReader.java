@@ -78,7 +78,8 @@ final class TaskReader {
     }
 
     private static Found found(ResultSet row) throws SQLException {
-        Optional<Instant> own = Optional.ofNullable(row.getTimestamp("DUE_DATE_")).map(Timestamp::toInstant);
+        Optional<Instant> own =
+                Optional.ofNullable(row.getTimestamp("DUE_DATE_")).map(Timestamp::toInstant);
         Optional<Instant> promised = Sql.instant(row, "PROMISED_AT_");
         String element = shared(row, "TASK_DEF_KEY_");
         return new Found(
@@ -133,9 +134,10 @@ final class TaskReader {
                                     + " where VAR_SCOPE_ in " + marks(scopes) + " and NAME_ in " + marks(names),
                             row -> new Variable(row.getString(1), row.getString(2), value(row)),
                             Stream.concat(scopes.stream(), names.stream()).toArray())
-                    .forEach(variable -> variable.text().ifPresent(text -> variables
-                            .computeIfAbsent(variable.scope(), scope -> new HashMap<>())
-                            .put(variable.name(), text)));
+                    .forEach(variable -> variable.text()
+                            .ifPresent(text -> variables
+                                    .computeIfAbsent(variable.scope(), scope -> new HashMap<>())
+                                    .put(variable.name(), text)));
         }
         return variables;
     }
@@ -148,7 +150,8 @@ final class TaskReader {
             case "double" ->
                 Optional.of(row.getDouble("DOUBLE_"))
                         .filter(Double::isFinite)
-                        .map(number -> BigDecimal.valueOf(number).stripTrailingZeros().toPlainString());
+                        .map(number ->
+                                BigDecimal.valueOf(number).stripTrailingZeros().toPlainString());
             default -> Optional.empty();
         };
     }

@@ -48,7 +48,11 @@ public final class LoginDesk implements Logins {
             }
             logins.add(report);
             report.uses().forEach(new PasskeyTable(connection, seals)::used);
-            tell(connection, transition("logins").with("node", report.node()).with("entries", report.entries().size()));
+            tell(
+                    connection,
+                    transition("logins")
+                            .with("node", report.node())
+                            .with("entries", report.entries().size()));
             return true;
         });
     }

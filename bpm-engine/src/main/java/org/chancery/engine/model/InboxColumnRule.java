@@ -13,14 +13,16 @@ final class InboxColumnRule implements Rule {
         return files.processes().stream()
                 .flatMap(file -> Bpmn.children(file.root())
                         .filter(at -> Bpmn.is(at, "process"))
-                        .filter(at -> Bpmn.property(at, ProcessFile.INBOX_COLUMNS).isPresent())
+                        .filter(at ->
+                                Bpmn.property(at, ProcessFile.INBOX_COLUMNS).isPresent())
                         .flatMap(process -> unfit(files, ProcessFile.of(file, process.getAttribute("id")))
                                 .map(key -> Rule.finding(file, process, "model.inbox-column", Map.of("name", key)))));
     }
 
     private static Stream<String> unfit(Files files, ProcessFile process) {
         return process.inboxColumns().stream()
-                .filter(key -> process.column(key, form -> Optional.ofNullable(files.forms().get(form)))
+                .filter(key -> process.column(
+                                key, form -> Optional.ofNullable(files.forms().get(form)))
                         .isEmpty());
     }
 }

@@ -83,9 +83,9 @@ public record Outline(Map<String, Step> steps, Set<String> steering, Set<String>
                 .orElseThrow();
         Map<String, Step> steps = new LinkedHashMap<>();
         Set<String> apart = apart(process);
-        Bpmn.all(process).forEach(at -> kind(at)
-                .map(kind -> step(at, apart.contains(at.getAttribute("id")) ? Kind.TASK : kind))
-                .ifPresent(step -> steps.put(step.id(), step)));
+        Bpmn.all(process)
+                .forEach(at -> kind(at).map(kind -> step(at, apart.contains(at.getAttribute("id")) ? Kind.TASK : kind))
+                        .ifPresent(step -> steps.put(step.id(), step)));
         Set<String> steering = new HashSet<>();
         Stream.concat(
                         Bpmn.all(process).flatMap(Outline::steering),

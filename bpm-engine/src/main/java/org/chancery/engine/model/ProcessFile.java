@@ -128,7 +128,8 @@ public record ProcessFile(
 
     /** The field that a column may show: one public value that the start form takes in, or that is a task's result. */
     public Optional<FormField> column(String key, Function<String, Optional<FormSchema>> forms) {
-        Function<String, Stream<FormField>> field = form -> forms.apply(form).flatMap(schema -> schema.field(key)).stream();
+        Function<String, Stream<FormField>> field =
+                form -> forms.apply(form).flatMap(schema -> schema.field(key)).stream();
         return Stream.concat(
                         startForm.stream().flatMap(field),
                         taskForms.values().stream().flatMap(field).filter(FormField::result))

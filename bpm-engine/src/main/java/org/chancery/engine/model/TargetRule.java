@@ -1,6 +1,7 @@
 package org.chancery.engine.model;
 
 import static org.chancery.engine.model.Rule.finding;
+
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;

@@ -26,9 +26,8 @@ record ContactTable(Connection connection) {
     /** Those that can be read: none once the applicant is erased. */
     List<Contact> of(String applicant, PersonKeys keys) {
         return kept(applicant).stream()
-                .flatMap(kept -> Optional.ofNullable(new FieldTable(connection, keys)
-                                .of(kept.caseNumber())
-                                .get(field(kept.channel())))
+                .flatMap(kept -> Optional.ofNullable(
+                        new FieldTable(connection, keys).of(kept.caseNumber()).get(field(kept.channel())))
                         .flatMap(FieldTable.Opened::value)
                         .map(address -> new Contact(kept.channel(), address, kept.language()))
                         .stream())
@@ -39,7 +38,8 @@ record ContactTable(Connection connection) {
     void put(CaseFile file, Contact contact, PersonKeys keys) {
         String applicant = file.applicant();
         byte[] key = new CaseKeys(keys).held(List.of(applicant)).get(applicant);
-        new FieldTable(connection, keys).put(file.number(), field(contact.channel()), applicant, key, contact.address());
+        new FieldTable(connection, keys)
+                .put(file.number(), field(contact.channel()), applicant, key, contact.address());
         Object[] values = {contact.language(), file.number(), applicant, contact.channel()};
         String update = "update CH_CONTACT set LANGUAGE_ = ?, CASE_NUMBER_ = ? where APPLICANT_ = ? and CHANNEL_ = ?";
         if (Sql.change(connection, update, values) == 0) {

@@ -77,7 +77,8 @@ public record NoticeDesk(Transactions transactions, PersonKeys keys, List<Notice
             notices.hold(first.number()); // one at a time, should the same person ask twice at once
             new ContactTable(connection).put(first, contact, keys);
             for (CaseFile file : new CaseTable(connection).ofApplicant(applicant)) {
-                int newest = file.endedAt().isEmpty() ? notices.last(file.number()).number() : 0;
+                int newest =
+                        file.endedAt().isEmpty() ? notices.last(file.number()).number() : 0;
                 if (newest > 0) {
                     new Outbox(connection).put(file.number(), newest, contact.channel(), clock.instant());
                 }
@@ -105,18 +106,22 @@ public record NoticeDesk(Transactions transactions, PersonKeys keys, List<Notice
 
     @Override
     public void stopSending(Actor actor, String channel) {
-        act(actor, connection -> new ContactTable(connection).remove(actor.personId(), channel)
-                ? Optional.of(transition("contact-removed").with("channel", channel))
-                : Optional.empty());
+        act(
+                actor,
+                connection -> new ContactTable(connection).remove(actor.personId(), channel)
+                        ? Optional.of(transition("contact-removed").with("channel", channel))
+                        : Optional.empty());
     }
 
     /** @param act gives what its record is to tell; nothing if it changed nothing */
     private void act(Actor actor, Function<Connection, Optional<Transition>> act) {
-        Acting.as(actor, () -> transactions.run(connection -> {
-            Optional<Transition> told = act.apply(connection);
-            told.ifPresent(transition -> CaseTransitions.annotate(connection, transition));
-            return told;
-        }));
+        Acting.as(
+                actor,
+                () -> transactions.run(connection -> {
+                    Optional<Transition> told = act.apply(connection);
+                    told.ifPresent(transition -> CaseTransitions.annotate(connection, transition));
+                    return told;
+                }));
     }
 
     private Transition transition(String type) {

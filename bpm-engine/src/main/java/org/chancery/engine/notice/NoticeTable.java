@@ -19,8 +19,8 @@ record NoticeTable(Connection connection) {
     /** The version of the schema that brought these tables. */
     private static final int SINCE = 2;
 
-    private static final String SHOWN = "select n.*, c.DEFINITION_ID_ from CH_NOTICE n"
-            + " join CH_CASE c on c.NUMBER_ = n.CASE_NUMBER_ where ";
+    private static final String SHOWN =
+            "select n.*, c.DEFINITION_ID_ from CH_NOTICE n" + " join CH_CASE c on c.NUMBER_ = n.CASE_NUMBER_ where ";
 
     /** What a notice told of its case; number 0 stands for what goes without saying. */
     record Told(

@@ -108,20 +108,23 @@ record BatchTable(Connection connection) {
      */
     boolean tick(String id, Placed item, Optional<Failure> failure) {
         String count = failure.isPresent() ? "FAILED_ = FAILED_ + 1" : "DONE_ = DONE_ + 1";
-        boolean ticked =
-                Sql.change(connection, "update CH_BATCH set " + count + " where ID_ = ? and STATE_ = ?", id, State.RUNNING)
-                                == 1
-                        && Sql.change(
-                                        connection,
-                                        "update CH_BATCH_ITEM set STATE_ = ?, CODE_ = ?, ELEMENT_ = ?"
-                                                + " where BATCH_ = ? and PLACE_ = ? and STATE_ = ?",
-                                        failure.isPresent() ? FAILED : DONE,
-                                        failure.map(Failure::code).orElse(""),
-                                        failure.map(Failure::element).orElse(""),
-                                        id,
-                                        item.place(),
-                                        WAITING)
-                                == 1;
+        boolean ticked = Sql.change(
+                                connection,
+                                "update CH_BATCH set " + count + " where ID_ = ? and STATE_ = ?",
+                                id,
+                                State.RUNNING)
+                        == 1
+                && Sql.change(
+                                connection,
+                                "update CH_BATCH_ITEM set STATE_ = ?, CODE_ = ?, ELEMENT_ = ?"
+                                        + " where BATCH_ = ? and PLACE_ = ? and STATE_ = ?",
+                                failure.isPresent() ? FAILED : DONE,
+                                failure.map(Failure::code).orElse(""),
+                                failure.map(Failure::element).orElse(""),
+                                id,
+                                item.place(),
+                                WAITING)
+                        == 1;
         Batch now = byId(id).orElseThrow().batch();
         if (ticked && now.done() + now.failed() == now.total()) {
             turn(id, State.RUNNING, State.FINISHED);
@@ -144,8 +147,7 @@ record BatchTable(Connection connection) {
                     boolean refused = row.getString(2).equals(FAILED);
                     String code = refused ? row.getString(4) : "operation.stuck-again";
                     return new Failed(
-                            row.getInt(1),
-                            new Failure(row.getString(3), code, Objects.toString(row.getString(5), "")));
+                            row.getInt(1), new Failure(row.getString(3), code, Objects.toString(row.getString(5), "")));
                 },
                 id,
                 FAILED,

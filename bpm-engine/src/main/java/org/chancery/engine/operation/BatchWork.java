@@ -119,7 +119,8 @@ final class BatchWork implements Runnable {
 
     private boolean failed(Kept kept, Placed item, EngineException refusal) {
         if (refusal instanceof EngineException.Failed) {
-            LOG.warn("Item {} of the batch {} failed", item.place(), kept.batch().id(), refusal);
+            LOG.warn(
+                    "Item {} of the batch {} failed", item.place(), kept.batch().id(), refusal);
         }
         String element = String.valueOf(refusal.details().getOrDefault("element", ""));
         kept.order().carryOut(transactions, connection -> {

@@ -47,8 +47,9 @@ record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource
     private void requireUnblocked(Connection connection, Request request) {
         if (request.act() == Act.MIGRATE) {
             Migration migration = new Migration(connection, cases, files, request);
-            migration.plan(
-                    migration.mappings(connection).stream().map(Mapping::element).toList());
+            migration.plan(migration.mappings(connection).stream()
+                    .map(Mapping::element)
+                    .toList());
         }
     }
 
@@ -84,13 +85,13 @@ record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource
 
     void steer(Connection connection, Order order, String id, Steering how) {
         BatchTable table = new BatchTable(connection);
-        Batch batch = table.byId(id).orElseThrow(() -> new NotFound("batch", id)).batch();
-        State next =
-                switch (how) {
-                    case PAUSE -> State.PAUSED;
-                    case CANCEL -> State.CANCELLED;
-                    case RESUME, REPEAT -> State.RUNNING;
-                };
+        Batch batch =
+                table.byId(id).orElseThrow(() -> new NotFound("batch", id)).batch();
+        State next = switch (how) {
+            case PAUSE -> State.PAUSED;
+            case CANCEL -> State.CANCELLED;
+            case RESUME, REPEAT -> State.RUNNING;
+        };
         if (!how.fits(batch.state()) || !table.turn(id, batch.state(), next)) {
             throw new AlreadyDone("operation.batch-state", Map.of());
         }
@@ -101,13 +102,12 @@ record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource
             }
             table.repeat(batch, failures, order);
         }
-        String type =
-                switch (how) {
-                    case PAUSE -> "batch-paused";
-                    case RESUME -> "batch-resumed";
-                    case CANCEL -> "batch-cancelled";
-                    case REPEAT -> "batch-repeated";
-                };
+        String type = switch (how) {
+            case PAUSE -> "batch-paused";
+            case RESUME -> "batch-resumed";
+            case CANCEL -> "batch-cancelled";
+            case REPEAT -> "batch-repeated";
+        };
         order.tell(connection, told(type, id));
     }
 

@@ -75,7 +75,9 @@ record MoveRules(Ways ways, List<String> tokens, Set<String> visited) {
                     .anyMatch(token ->
                             !token.equals(id) && ways.byLeavingOutWork(token).contains(id));
         }
-        return (visited.contains(id) || tokens.contains(id) || first().contains(id)) && !ways.isJoin(id) && !ways.is(id, Kind.END);
+        return (visited.contains(id) || tokens.contains(id) || first().contains(id))
+                && !ways.isJoin(id)
+                && !ways.is(id, Kind.END);
     }
 
     private long leading(List<String> some, String to) {

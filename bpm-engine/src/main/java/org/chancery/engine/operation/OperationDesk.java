@@ -62,8 +62,10 @@ public final class OperationDesk implements Operations {
 
     @Override
     public List<Cause> causes(Actor actor) {
-        return read(actor, connection -> new IncidentTable(connection)
-                .causes().stream().sorted(MOST_FIRST).toList());
+        return read(
+                actor,
+                connection -> new IncidentTable(connection)
+                        .causes().stream().sorted(MOST_FIRST).toList());
     }
 
     @Override
@@ -114,7 +116,10 @@ public final class OperationDesk implements Operations {
 
     @Override
     public void edit(Actor actor, String caseNumber, String name, String before, String after, Ground ground) {
-        change(actor, ground, (connection, order) -> variables.edit(connection, order, caseNumber, name, before, after));
+        change(
+                actor,
+                ground,
+                (connection, order) -> variables.edit(connection, order, caseNumber, name, before, after));
     }
 
     @Override
@@ -164,8 +169,10 @@ public final class OperationDesk implements Operations {
 
     @Override
     public List<Batch> batches(Actor actor) {
-        return read(actor, connection -> new BatchTable(connection)
-                .newest(BATCHES).stream().map(BatchTable.Kept::batch).toList());
+        return read(
+                actor,
+                connection -> new BatchTable(connection)
+                        .newest(BATCHES).stream().map(BatchTable.Kept::batch).toList());
     }
 
     @Override
@@ -175,8 +182,12 @@ public final class OperationDesk implements Operations {
 
     @Override
     public List<Failure> failures(Actor actor, String batch) {
-        return read(actor, connection -> new BatchTable(connection)
-                .failures(batch).stream().map(BatchTable.Failed::failure).toList());
+        return read(
+                actor,
+                connection -> new BatchTable(connection)
+                        .failures(batch).stream()
+                                .map(BatchTable.Failed::failure)
+                                .toList());
     }
 
     @Override

@@ -40,7 +40,8 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
     }
 
     private static Variable shown(String name, Object value, Optional<Lock> lock) {
-        boolean hidden = lock.filter(Set.of(Lock.RESERVED, Lock.PERSONAL)::contains).isPresent();
+        boolean hidden =
+                lock.filter(Set.of(Lock.RESERVED, Lock.PERSONAL)::contains).isPresent();
         return new Variable(name, hidden ? "" : text(value), lock);
     }
 

@@ -112,7 +112,8 @@ final class Ways {
         }
         if (step.kind() == Kind.SUBPROCESS) {
             return steps.values().stream()
-                    .filter(inner -> inner.kind() == Kind.START && inner.parent().equals(at))
+                    .filter(inner ->
+                            inner.kind() == Kind.START && inner.parent().equals(at))
                     .map(Step::id);
         }
         return step.kind() == Kind.LINK && after(at).isEmpty()

@@ -150,10 +150,10 @@ record Comments(Folders folders) {
                 unread ? 1 : 0);
         return found.stream()
                 .flatMap(one -> new CaseTable(connection)
-                        .byNumber(one.number())
-                        .filter(file -> Folders.isStaff(connection, actor, file))
-                        .map(file -> new Mention(file.number(), file.title(), one.comment()))
-                        .stream())
+                                .byNumber(one.number())
+                                .filter(file -> Folders.isStaff(connection, actor, file))
+                                .map(file -> new Mention(file.number(), file.title(), one.comment()))
+                                .stream())
                 .toList();
     }
 

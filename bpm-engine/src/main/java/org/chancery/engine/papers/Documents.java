@@ -47,7 +47,8 @@ record Documents(Folders folders, Tasks tasks, Contents contents, Admission admi
         if (row.withdrawn()) {
             return row.shown(State.WITHDRAWN, "", "");
         }
-        boolean ours = reader.staff() && row.organisation().equals(reader.actor().organisation());
+        boolean ours =
+                reader.staff() && row.organisation().equals(reader.actor().organisation());
         boolean handedIn = row.by().equals(reader.file().applicant());
         if (!reader.isApplicant() && !(handedIn ? atWork : ours)) {
             return row.shown(State.HIDDEN, "", "");
@@ -74,7 +75,8 @@ record Documents(Folders folders, Tasks tasks, Contents contents, Admission admi
 
         byte[] salt = JointKey.random(SALT);
         byte[] text = FileTypes.name(name, type).getBytes(StandardCharsets.UTF_8);
-        byte[] label = ByteBuffer.allocate(SALT + text.length).put(salt).put(text).array();
+        byte[] label =
+                ByteBuffer.allocate(SALT + text.length).put(salt).put(text).array();
         DocumentRow row = new DocumentRow(
                 id,
                 address,
@@ -127,7 +129,8 @@ record Documents(Folders folders, Tasks tasks, Contents contents, Admission admi
                 .filter(address -> document.state() == State.SHOWN)
                 .flatMap(address -> contents.read(number, address))
                 .orElseThrow(() -> new NotPermitted("paper.not-shown", Map.of()));
-        if (!JointKey.commitment(HexFormat.of().parseHex(document.salt()), bytes).equals(document.commitment())) {
+        if (!JointKey.commitment(HexFormat.of().parseHex(document.salt()), bytes)
+                .equals(document.commitment())) {
             throw new EngineException.Failed("the document " + id + " is not what its record commits to", null);
         }
         return new Content(document.name(), document.type(), bytes);

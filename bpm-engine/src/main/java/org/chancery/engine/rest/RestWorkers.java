@@ -86,7 +86,8 @@ final class RestWorkers {
                         json.path(MESSAGE.equals(path) ? "messageName" : "name").asText());
                 confineMessage(json);
             }
-        } else if (!body.json().isMissingNode() && !(unlock && body.json().isNull())) { // as the client for Java sends it
+        } else if (!body.json().isMissingNode()
+                && !(unlock && body.json().isNull())) { // as the client for Java sends it
             throw new NotPermitted("rest.not-offered", Map.of());
         }
         if (unlock) {

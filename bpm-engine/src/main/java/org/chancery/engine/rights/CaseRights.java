@@ -78,7 +78,8 @@ public final class CaseRights {
             return Optional.of(new Sight(false, own, Optional.empty()));
         }
         return worked(actor, file, cases)
-                ? Optional.of(new Sight(false, shownByOpenTasks(actor, file), Optional.of(concern(groups(actor, file, cases), file))))
+                ? Optional.of(new Sight(
+                        false, shownByOpenTasks(actor, file), Optional.of(concern(groups(actor, file, cases), file))))
                 : Optional.empty();
     }
 
@@ -131,7 +132,8 @@ public final class CaseRights {
             Duty duty = Duty.of(tasks.getIdentityLinksForTask(task.getId()), task.getAssignee());
             String form =
                     files.process(task.getProcessDefinitionId()).taskForms().get(task.getTaskDefinitionKey());
-            if (form != null && !Standing.of(actor).seatsFor(duty, Optional.of(file)).isEmpty()) {
+            if (form != null
+                    && !Standing.of(actor).seatsFor(duty, Optional.of(file)).isEmpty()) {
                 files.form(task.getProcessDefinitionId(), form).fields().stream()
                         .map(FormField::key)
                         .forEach(shown::add);

@@ -20,7 +20,8 @@ public record RoutedInboxes(RunningShards shards) implements Inboxes {
             return main().page(actor, filter, sort, offset, limit);
         }
         int upTo = Math.clamp((long) Math.max(offset, 0) + limit, 0, Integer.MAX_VALUE);
-        List<Page> pages = all().map(shard -> shard.page(actor, filter, sort, 0, upTo)).toList();
+        List<Page> pages =
+                all().map(shard -> shard.page(actor, filter, sort, 0, upTo)).toList();
         return new Page(
                 pages.stream()
                         .flatMap(page -> page.rows().stream())
@@ -33,7 +34,8 @@ public record RoutedInboxes(RunningShards shards) implements Inboxes {
 
     @Override
     public List<Integer> counts(Actor actor, List<Filter> filters) {
-        List<List<Integer>> counts = all().map(shard -> shard.counts(actor, filters)).toList();
+        List<List<Integer>> counts =
+                all().map(shard -> shard.counts(actor, filters)).toList();
         return IntStream.range(0, filters.size())
                 .mapToObj(at -> counts.stream().mapToInt(shard -> shard.get(at)).sum())
                 .toList();

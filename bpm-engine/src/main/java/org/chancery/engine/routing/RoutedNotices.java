@@ -67,9 +67,11 @@ public record RoutedNotices(RunningShards shards) implements Notices {
     private List<Notices> knowing(Actor actor) {
         return shards.all().stream()
                 .map(Shards.Shard::name)
-                .filter(name -> shards.copies().of(name).read(rows -> !new CaseTable(rows)
-                        .ofApplicant(actor.personId())
-                        .isEmpty()))
+                .filter(name -> shards.copies()
+                        .of(name)
+                        .read(rows -> !new CaseTable(rows)
+                                .ofApplicant(actor.personId())
+                                .isEmpty()))
                 .map(name -> of(shards.engine(name)))
                 .toList();
     }

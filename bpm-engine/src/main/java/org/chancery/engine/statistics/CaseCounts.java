@@ -44,7 +44,12 @@ record CaseCounts(Connection connection, Reach reach) {
                 connection,
                 sql,
                 row -> new Open(
-                        row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6)),
+                        row.getString(1),
+                        row.getLong(2),
+                        row.getLong(3),
+                        row.getLong(4),
+                        row.getLong(5),
+                        row.getLong(6)),
                 values.toArray());
     }
 

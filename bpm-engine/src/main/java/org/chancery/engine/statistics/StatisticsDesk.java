@@ -29,8 +29,8 @@ public final class StatisticsDesk implements Statistics {
     @Override
     public List<Step> steps(Actor actor, String process, String sha256, Period ended) {
         Reach reach = transactions.run(connection -> Reach.of(actor));
-        List<String> definitions = transactions.run(connection -> Sql.ask(
-                connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), process));
+        List<String> definitions = transactions.run(connection ->
+                Sql.ask(connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), process));
         return Sums.steps(definitions.stream()
                 .filter(definition -> models.files().modelHash(definition).equals(sha256))
                 .flatMap(definition -> steps(reach, process, definition, ended)));

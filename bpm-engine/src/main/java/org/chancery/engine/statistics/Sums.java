@@ -31,7 +31,10 @@ public final class Sums {
 
     /** One for each service, by its key. */
     public static List<Closed> closed(Stream<Closed> parts) {
-        return parts.collect(Collectors.groupingBy(Closed::service, TreeMap::new, Collectors.toList())).values().stream()
+        return parts
+                .collect(Collectors.groupingBy(Closed::service, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
                 .map(Sums::ofOneService)
                 .toList();
     }

@@ -69,7 +69,9 @@ final class FourEyes {
     void intervened() {
         Acting.current().map(Actor::personId).ifPresent(person -> {
             String name = CaseLock.take(execution);
-            if (hands().stream().anyMatch(hand -> hand.person().equals(person) && !hand.element().equals(COURSE))) {
+            if (hands().stream()
+                    .anyMatch(hand ->
+                            hand.person().equals(person) && !hand.element().equals(COURSE))) {
                 throw new NotPermitted("task.four-eyes-course", Map.of());
             }
             if (!model.separate().isEmpty()) {

@@ -74,7 +74,8 @@ public final class TaskRights {
 
     /** Whether they may take it from its holder and give it to another. */
     public boolean oversees() {
-        return actor.is(Role.ADMINISTRATOR) || actor.is(Role.SUPERVISOR) && Standing.reaches(standing.own(), duty, file);
+        return actor.is(Role.ADMINISTRATOR)
+                || actor.is(Role.SUPERVISOR) && Standing.reaches(standing.own(), duty, file);
     }
 
     public boolean isOwnCase() {

@@ -27,7 +27,8 @@ class CallsTest {
 
     @Test
     void anotherNodeCanAskForNothingElse() {
-        for (Act.Call call : List.of(new Act.Call("Papers", "hashCode", List.of()), new Act.Call("Engine", "close", List.of()))) {
+        for (Act.Call call :
+                List.of(new Act.Call("Papers", "hashCode", List.of()), new Act.Call("Engine", "close", List.of()))) {
             assertThatThrownBy(() -> Calls.make(call, null))
                     .isInstanceOfSatisfying(
                             EngineException.class,

@@ -28,7 +28,8 @@ class OperationCallsTest {
                 });
         Workplace there = new Workplace(null, null, null, null, leader, null, null, null, null);
         Operations here = Calls.toLeader(Operations.class, null, call -> Calls.make((Act.Call) call, there));
-        DryRun shown = new DryRun(Request.migration("est", 1, 2, Map.of("a", "b")), List.of(new Item("main", "7", "7")), 3);
+        DryRun shown =
+                new DryRun(Request.migration("est", 1, 2, Map.of("a", "b")), List.of(new Item("main", "7", "7")), 3);
         Move move = new Move(List.of("a", "b"), List.of("a"), List.of("c"));
 
         here.order(ADMIN, "batch", shown, Ground.LAW_CHANGED);

@@ -76,7 +76,8 @@ class MoveRulesTest {
         try {
             new MoveRules(ways, words(tokens), everywhere).check(words(cancel), words(begin));
         } catch (EngineException.NotPermitted refusal) {
-            answer = refusal.code().replace("operation.", "") + " " + refusal.details().getOrDefault("element", "");
+            answer = refusal.code().replace("operation.", "") + " "
+                    + refusal.details().getOrDefault("element", "");
         }
         assertThat(answer.strip()).isEqualTo(expected);
     }

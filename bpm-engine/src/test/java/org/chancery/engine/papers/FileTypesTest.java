@@ -17,9 +17,11 @@ class FileTypesTest {
     @Test
     void anArchiveIsWhatItsDirectorySays() throws IOException {
         assertThat(FileTypes.of(zip("OFD.xml", "Doc_0/Document.xml"))).contains(Type.OFD);
-        assertThat(FileTypes.of(zip("[Content_Types].xml", "word/document.xml"))).contains(Type.DOCX);
+        assertThat(FileTypes.of(zip("[Content_Types].xml", "word/document.xml")))
+                .contains(Type.DOCX);
         assertThat(FileTypes.of(zip("xl/workbook.xml"))).contains(Type.XLSX);
-        assertThat(FileTypes.of(zip("word/document.xml", "word/vbaProject.bin"))).isEmpty();
+        assertThat(FileTypes.of(zip("word/document.xml", "word/vbaProject.bin")))
+                .isEmpty();
         assertThat(FileTypes.of(zip("setup.exe"))).isEmpty();
     }
 
@@ -35,7 +37,8 @@ class FileTypesTest {
     void picturesAreKnownByTheirFirstBytes() {
         assertThat(FileTypes.of(HexFormat.of().parseHex("89504e470d0a1a0a00"))).contains(Type.PNG);
         assertThat(FileTypes.of(HexFormat.of().parseHex("ffd8ffe0"))).contains(Type.JPEG);
-        assertThat(FileTypes.of("<svg onload=''/>".getBytes(StandardCharsets.UTF_8))).isEmpty();
+        assertThat(FileTypes.of("<svg onload=''/>".getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
     }
 
     @Test

@@ -128,7 +128,8 @@ class SideBySideTest {
                     .header("Content-Type", "application/json")
                     .method(
                             call.method(),
-                            HttpRequest.BodyPublishers.ofString(filled(call.body().toString()))));
+                            HttpRequest.BodyPublishers.ofString(
+                                    filled(call.body().toString()))));
             JsonNode body = JSON.readTree(answer.body());
             call.kept().forEach((name, place) -> kept.put(name, body.at(place).asText("missing")));
             Map<String, String> values = new TreeMap<>();

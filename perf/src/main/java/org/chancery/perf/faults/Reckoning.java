@@ -175,13 +175,13 @@ final class Reckoning {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLING_SECONDS);
         AuditReport report;
         long size;
-        do { // an election meanwhile leaves a barrier, another shard an anchor
-            report = shard.audit(FaultVictim.AUDITOR);
+        do { // what the ledger gets meanwhile, an election's barrier or another shard's anchor, the audit need not hold
             size = shard.ledger().head().size();
-        } while (report.head() != size && System.nanoTime() < end);
+            report = shard.audit(FaultVictim.AUDITOR);
+        } while (report.head() < size && System.nanoTime() < end);
         List<String> found = new ArrayList<>();
         report.differences().forEach(difference -> found.add(difference.toString()));
-        if (report.head() != size) {
+        if (report.head() < size || report.head() > shard.ledger().head().size()) {
             found.add("the database is at leaf " + report.head() + ", the ledger at " + size);
         }
         return found;
