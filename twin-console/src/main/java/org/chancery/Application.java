@@ -17,7 +17,16 @@ import org.springframework.context.annotation.Import;
 /** Starts one node and its console. The parts are put together here and in {@link NodeParts} and {@link ConsoleParts}. */
 @SpringBootApplication(scanBasePackages = "org.chancery.console")
 @ConfigurationPropertiesScan("org.chancery")
-@Import({NodeParts.class, ConsoleParts.class, ClockParts.class, DutyParts.class, NoticeParts.class, OperatorParts.class, PaperParts.class, StartReport.class})
+@Import({
+    NodeParts.class,
+    ConsoleParts.class,
+    ClockParts.class,
+    DutyParts.class,
+    NoticeParts.class,
+    OperatorParts.class,
+    PaperParts.class,
+    StartReport.class
+})
 @Push
 @StyleSheet(Lumo.STYLESHEET)
 @StyleSheet("console/tokens.css")

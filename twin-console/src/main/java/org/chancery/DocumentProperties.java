@@ -22,7 +22,10 @@ import org.springframework.util.unit.DataSize;
 record DocumentProperties(
         @DefaultValue("5MB") DataSize largest,
         @DefaultValue("50") int perCase,
-        @DefaultValue({"PDF", "JPEG", "PNG", "OFD", "DOCX", "XLSX"}) Set<Papers.Type> types,
+
+        @DefaultValue({"PDF", "JPEG", "PNG", "OFD", "DOCX", "XLSX"})
+        Set<Papers.Type> types,
+
         @DefaultValue("") String clamd,
         @DefaultValue("20s") Duration scanPatience) {
 

@@ -155,7 +155,9 @@ class NodeParts {
             Clock clock,
             ObjectProvider<NoticeChannel> channels,
             DocumentRules documents) {
-        return config(properties, clock).taking(documents).notifying(channels.orderedStream().toList());
+        return config(properties, clock)
+                .taking(documents)
+                .notifying(channels.orderedStream().toList());
     }
 
     @Bean

@@ -72,7 +72,11 @@ class StartTest {
         assertThatThrownBy(() -> NodeParts.calendar(properties()).isWorkingDay(day))
                 .isInstanceOf(NoCalendarException.class);
         String year = "# year: 2031\n# status: official\nday,kind,note\n2031-01-02,holiday,test\n";
-        sign(Files.writeString(Files.createDirectory(data.resolve("calendars")).resolve("cn-2031.csv"), year), "a", "b");
+        sign(
+                Files.writeString(
+                        Files.createDirectory(data.resolve("calendars")).resolve("cn-2031.csv"), year),
+                "a",
+                "b");
         assertThat(NodeParts.calendar(properties()).isWorkingDay(day)).isFalse();
         Path elsewhere = Files.createDirectory(data.resolve("elsewhere"));
         sign(Files.writeString(elsewhere.resolve("cn-2031.csv"), year.replace("holiday", "workday")), "a", "b");

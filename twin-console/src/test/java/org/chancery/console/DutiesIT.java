@@ -52,7 +52,8 @@ class DutiesIT {
                 <bpmndi:BPMNShape id="s2" bpmnElement="outside"><dc:Bounds x="150" y="0" width="100" height="80"/>
                   </bpmndi:BPMNShape>
               </bpmndi:BPMNPlane></bpmndi:BPMNDiagram>
-            </definitions>""".formatted(VISIT.formatted("inside", "Inside", "outside"), VISIT.formatted("outside", "Outside", "inside"));
+            </definitions>""".formatted(
+                    VISIT.formatted("inside", "Inside", "outside"), VISIT.formatted("outside", "Outside", "inside"));
 
     private static final String FORM = """
             {"id":"visit","type":"default","components":[
@@ -104,7 +105,8 @@ class DutiesIT {
     }
 
     private static Locator button(Page page, String name) {
-        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+        return page.getByRole(
+                AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
     private static void choose(Page page, String field, String label) {
@@ -199,7 +201,10 @@ class DutiesIT {
         choose(page, "#handover-colleague", "李明");
         button(page, "转办").click();
         assertThat(page.locator(".notice-done")).containsText("已转办给李明");
-        assertThat(engine.tasks().open(actor("registrar2"), both.getLast().id()).task().assignee())
+        assertThat(engine.tasks()
+                        .open(actor("registrar2"), both.getLast().id())
+                        .task()
+                        .assignee())
                 .contains(actor("registrar2").personId());
     }
 }

@@ -106,7 +106,9 @@ class InboxBrowserIT {
         assertThat(colleague.locator(".task-list input").first()).isChecked();
         lists(colleague, POPLAR, TAMARISK);
 
-        colleague.locator("#inbox-search").fill(" " + tamarisk.toLowerCase(Locale.ROOT).replace("-", "- "));
+        colleague
+                .locator("#inbox-search")
+                .fill(" " + tamarisk.toLowerCase(Locale.ROOT).replace("-", "- "));
         colleague.keyboard().press("Enter");
         lists(colleague, TAMARISK);
         assertThat(colleague.locator(".task-list input")).not().isChecked();

@@ -52,7 +52,8 @@ class PapersIT {
         String number = FiledCase.file(office, FiledCase.COMPANY);
         Actor registrar = FiledCase.actor(office, "registrar");
         Tasks tasks = office.part(Engine.class).tasks();
-        String address = "inbox?task=" + tasks.inbox(registrar, number).getFirst().id();
+        String address =
+                "inbox?task=" + tasks.inbox(registrar, number).getFirst().id();
 
         Page first = office.person("registrar", "zh-CN", ColorScheme.LIGHT, 1440, 900);
         first.navigate(address);
@@ -130,7 +131,8 @@ class PapersIT {
                 .containsEntry("x-content-type-options", "nosniff")
                 .containsEntry("cache-control", "no-store");
         Assertions.assertThat(file.headers().get("content-security-policy")).startsWith("default-src 'none'");
-        Assertions.assertThat(office.person("auditor").request().get(href).status()).isEqualTo(403);
+        Assertions.assertThat(office.person("auditor").request().get(href).status())
+                .isEqualTo(403);
     }
 
     private static void attach(Page page, String name, byte[] content) {

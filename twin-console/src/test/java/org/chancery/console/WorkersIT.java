@@ -190,7 +190,8 @@ class WorkersIT {
         String ended = "/history/process-instance?finished=true&processInstanceBusinessKey=";
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> !read(ended + paid).isEmpty() && !read(ended + owed).isEmpty());
+                .until(() ->
+                        !read(ended + paid).isEmpty() && !read(ended + owed).isEmpty());
         String first = read(ended + paid).at("/0/id").asString();
         String second = read(ended + owed).at("/0/id").asString();
         String value = "/history/variable-instance?processInstanceId=" + first + "&variableName=";

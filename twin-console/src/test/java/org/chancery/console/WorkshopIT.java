@@ -88,7 +88,8 @@ class WorkshopIT {
     }
 
     private static Locator button(String name) {
-        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+        return page.getByRole(
+                AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
     private static void confirm(String ground) {
@@ -111,7 +112,8 @@ class WorkshopIT {
                 "print_en.properties", bytes("title=A further copy of a licence\nelement.press=Print the licence"));
         PATIENT.act(() -> engine.models().deploy(actor("analyst"), "print", files));
         List<String> numbers = List.of("a", "b", "c").stream()
-                .map(key -> PATIENT.on(() -> engine.cases().start(actor("founder"), "print", Map.of("copies", "two"), key)))
+                .map(key ->
+                        PATIENT.on(() -> engine.cases().start(actor("founder"), "print", Map.of("copies", "two"), key)))
                 .toList();
         page.navigate("incidents");
         assertThat(page.locator(".stuck-count")).hasText("3");
@@ -128,9 +130,10 @@ class WorkshopIT {
         assertThat(page.locator(".act [role=alert]")).containsText("请选择事由");
         gallery.look(page, "incident-dry-run", "zh-CN");
 
-        numbers.subList(0, 2).forEach(number -> PATIENT.act(() -> engine.workplace()
-                .operations()
-                .edit(actor("admin"), number, "copies", "two", "2", Ground.WRONG_VALUE)));
+        numbers.subList(0, 2)
+                .forEach(number -> PATIENT.act(() -> engine.workplace()
+                        .operations()
+                        .edit(actor("admin"), number, "copies", "two", "2", Ground.WRONG_VALUE)));
         confirm("FAULT_MENDED");
         assertThat(page.locator(".batch-state")).hasText("已结束");
         assertThat(page.locator("progress")).hasAttribute("value", "3");
@@ -184,7 +187,8 @@ class WorkshopIT {
         assertThat(page.locator(".trail")).containsText("从第 1 版到第 2 版");
         Judge judge = engine.judge();
         assertThat(LongStream.range(0, engine.ledger().head().size())
-                        .mapToObj(leaf -> judge.judge(leaf, engine.ledger().leaf(leaf).publicPart()))
+                        .mapToObj(leaf ->
+                                judge.judge(leaf, engine.ledger().leaf(leaf).publicPart()))
                         .flatMap(List::stream)
                         .filter(Judgement.Deviation.class::isInstance))
                 .as("the restart and the migration, and nothing that followed from them")

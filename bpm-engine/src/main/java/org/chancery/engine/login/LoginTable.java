@@ -59,10 +59,14 @@ record LoginTable(Connection connection, LoginSeals seals) {
     }
 
     Optional<String> guest(String person) {
-        return Sql.ask(connection, "select ACCOUNT_ from CH_LOGIN_GUEST where PERSON_ = ?", row -> row.getBytes(1), person)
+        return Sql.ask(
+                        connection,
+                        "select ACCOUNT_ from CH_LOGIN_GUEST where PERSON_ = ?",
+                        row -> row.getBytes(1),
+                        person)
                 .stream()
                 .findFirst()
-                .flatMap(sealed -> seals.open(person, person, sealed));
+                .flatMap(ciphertext -> seals.open(person, person, ciphertext));
     }
 
     List<Seen> page(Optional<String> person, boolean failuresOnly, int first, int count) {

@@ -46,10 +46,12 @@ final class Filling {
             load.complete(0, step, load.findInCase(0, step, number), 0);
         }
         Template template = transactions.run(connection -> new Template(connection, number));
-        inBatches(Math.ceilDiv(tasks, P01Load.TASKS), batch -> transactions.run(connection -> {
-            batch.forEach(serial -> template.copy(serial).forEach(row -> Template.insert(connection, row)));
-            return batch;
-        }));
+        inBatches(
+                Math.ceilDiv(tasks, P01Load.TASKS),
+                batch -> transactions.run(connection -> {
+                    batch.forEach(serial -> template.copy(serial).forEach(row -> Template.insert(connection, row)));
+                    return batch;
+                }));
     }
 
     /** A tenth is overdue and a tenth at risk; one in sixteen is held, which at 100,000 is some 300 for each clerk. */
@@ -59,7 +61,8 @@ final class Filling {
         String number = engine.cases().start(Permits.FOUNDER, "permit", form, "template");
         Template template = transactions.run(connection -> new Template(connection, number));
         inBatches(tasks, batch -> {
-            Map<String, byte[]> made = keys.createAll(batch.stream().map(Filling::person).toList());
+            Map<String, byte[]> made =
+                    keys.createAll(batch.stream().map(Filling::person).toList());
             transactions.run(connection -> {
                 for (long serial : batch) {
                     template.copy(serial).forEach(row -> Template.insert(connection, varied(row, serial, clerks)));
@@ -88,14 +91,17 @@ final class Filling {
         } else if (row.table().equals("ACT_RU_VARIABLE") && values.containsKey(cells.get("NAME_"))) {
             cells.put("TEXT_", values.get(cells.get("NAME_")));
         } else if (row.table().equals("ACT_RU_TASK") && serial % 16 == 0) {
-            cells.put("ASSIGNEE_", clerks.get((int) (serial / 16 % clerks.size())).personId());
+            cells.put(
+                    "ASSIGNEE_", clerks.get((int) (serial / 16 % clerks.size())).personId());
         }
         return row;
     }
 
     private static void inBatches(int cases, Consumer<List<Long>> write) {
         for (long from = 1; from <= cases; from += AT_ONCE) {
-            write.accept(LongStream.rangeClosed(from, Math.min(cases, from + AT_ONCE - 1)).boxed().toList());
+            write.accept(LongStream.rangeClosed(from, Math.min(cases, from + AT_ONCE - 1))
+                    .boxed()
+                    .toList());
         }
     }
 }

@@ -68,12 +68,17 @@ public final class InboxBench {
                     "mine, overdue, one district",
                     any -> ALL.listing(Whose.MINE, Optional.of(Urgency.OVERDUE)).in(Permits.district(any)),
                     Sort.URGENCY),
-            new Asked("at risk, by title", any -> ALL.listing(Whose.GROUPS, Optional.of(Urgency.AT_RISK)), by(Sort.By.TITLE, "")),
+            new Asked(
+                    "at risk, by title",
+                    any -> ALL.listing(Whose.GROUPS, Optional.of(Urgency.AT_RISK)),
+                    by(Sort.By.TITLE, "")),
             new Asked(
                     "by case data",
-                    any -> ALL.about("permit", "check", List.of(new Condition("capital", Condition.Test.AT_LEAST, "1000"))),
+                    any -> ALL.about(
+                            "permit", "check", List.of(new Condition("capital", Condition.Test.AT_LEAST, "1000"))),
                     by(Sort.By.COLUMN, "capital")),
-            new Asked("search: address", any -> ALL.searching(Permits.values(any).get("address")), Sort.URGENCY),
+            new Asked(
+                    "search: address", any -> ALL.searching(Permits.values(any).get("address")), Sort.URGENCY),
             new Asked("search: person", any -> ALL.searching(Permits.citizen(any)), Sort.URGENCY));
 
     private final Latencies next = new Latencies();
@@ -99,7 +104,8 @@ public final class InboxBench {
                 .mapToObj(at -> new Actor("p-clerk-" + at, "amr", Set.of(Role.CLERK), Set.of("amr")))
                 .toList();
         EngineConfig config = config(folder);
-        try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine("bench.chancery/inbox", folder.resolve("ledger")))) {
+        try (Quorum quorum =
+                Quorum.start(QuorumConfig.singleMachine("bench.chancery/inbox", folder.resolve("ledger")))) {
             long begun = System.nanoTime();
             try (Engine engine = EngineNode.start(config, quorum.ledger(), quorum.personKeys())) {
                 Filling filling = new Filling(engine, quorum.personKeys(), config.clock());
@@ -132,12 +138,14 @@ public final class InboxBench {
         long begun = System.nanoTime();
         int listed = inboxes.counts(clerks.getFirst(), List.of(ALL)).getFirst();
         double first = seconds(begun);
-        int found = inboxes.ids(clerks.getFirst(), ALL.searching(Permits.citizen(open))).size();
+        int found = inboxes.ids(clerks.getFirst(), ALL.searching(Permits.citizen(open)))
+                .size();
         if (listed != open + 1 || found != 1) { // the one that was copied is open too
             throw new IllegalStateException(listed + " tasks are listed, and " + found + " found for one person");
         }
         System.out.printf(
-                "After a start the first list takes %.1f s, the first search %.1f s more%n", first, seconds(begun) - first);
+                "After a start the first list takes %.1f s, the first search %.1f s more%n",
+                first, seconds(begun) - first);
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         try (ExecutorService desks = Executors.newFixedThreadPool(CLERKS)) {
             List<Callable<Actor>> day = clerks.stream()
@@ -161,7 +169,8 @@ public final class InboxBench {
             asked.times().add(listed - begun);
             Optional<Next> taken = PATIENT.on(() -> inboxes.next(clerk, Filter.of(Whose.TO_DO), ""));
             next.add(System.nanoTime() - listed);
-            taken.ifPresent(one -> PATIENT.complete(engine.tasks(), clerk, one.row().task().id(), Map.of()));
+            taken.ifPresent(one ->
+                    PATIENT.complete(engine.tasks(), clerk, one.row().task().id(), Map.of()));
             Thread.sleep(PAUSE_MILLIS);
         }
         return clerk;
@@ -200,7 +209,8 @@ public final class InboxBench {
     }
 
     private static void line(String name, Latencies times) {
-        System.out.printf("%-30s %7d %9.0f %9.0f%n", name, times.count(), times.percentile(0.5), times.percentile(0.95));
+        System.out.printf(
+                "%-30s %7d %9.0f %9.0f%n", name, times.count(), times.percentile(0.5), times.percentile(0.95));
     }
 
     private static double seconds(long begun) {

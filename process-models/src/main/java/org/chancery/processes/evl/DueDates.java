@@ -35,7 +35,8 @@ record DueDates(LegalClock clock) {
 
     /** An answer that was late stays so, however quick the one after an appeal is. */
     static void noteAnswer(Context context) {
-        boolean before = context.variable("answeredInTime").map(Boolean.class::cast).orElse(true);
+        boolean before =
+                context.variable("answeredInTime").map(Boolean.class::cast).orElse(true);
         context.set("answeredInTime", before && !context.now().isAfter(answerDue(context)));
     }
 
@@ -43,7 +44,8 @@ record DueDates(LegalClock clock) {
     void offerAppeal(Context context) {
         Instant due = in(APPEAL, context);
         context.set("appealDue", due);
-        Instant after = clock.workingDays(due, 1).at(); // or a case that ends for want of an appeal would be closed late
+        Instant after =
+                clock.workingDays(due, 1).at(); // or a case that ends for want of an appeal would be closed late
         context.deadlines(after, after);
         context.status(Status.SUPPLEMENT_ASKED);
     }

@@ -36,7 +36,9 @@ public final class EvlService {
     }
 
     private static void close(Work.Context context) {
-        boolean stands = context.variable("excludedAs").filter(DueDates.NOT_EXCLUDED::equals).isPresent();
+        boolean stands = context.variable("excludedAs")
+                .filter(DueDates.NOT_EXCLUDED::equals)
+                .isPresent();
         context.status(stands ? Cases.Status.GRANTED : Cases.Status.REFUSED);
     }
 

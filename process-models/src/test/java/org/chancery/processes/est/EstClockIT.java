@@ -176,7 +176,9 @@ class EstClockIT {
     void nobodyElseActsOnTheClockAndNobodyWithoutAGround() {
         String number = file("03-13 09:00");
         refused("clock.other-office", () -> deadlines().pause(FOUNDER, number, Ground.HEARING));
-        refused("clock.other-office", () -> deadlines().pause(of("p-a", "amr", Role.ADMINISTRATOR), number, Ground.HEARING));
+        refused(
+                "clock.other-office",
+                () -> deadlines().pause(of("p-a", "amr", Role.ADMINISTRATOR), number, Ground.HEARING));
         refused("clock.own-case", () -> deadlines().pause(of("p-founder", "amr", Role.CLERK), number, Ground.HEARING));
         refused("not-found", () -> deadlines().standing(of("p-tax", "tax", Role.CLERK), number));
         refused("not-found", () -> deadlines().waiting(of("p-other", "public", Role.APPLICANT), number));
@@ -237,7 +239,8 @@ class EstClockIT {
         engine.close();
         CLOCK.move(at("03-30 18:01"));
         start("second"); // another node, which knows what the ledger knows
-        until(() -> told(paused, "clock-lapsed") == 1 && standing(late).escalated().containsKey(Limit.STATUTORY));
+        until(() ->
+                told(paused, "clock-lapsed") == 1 && standing(late).escalated().containsKey(Limit.STATUTORY));
         assertThat(told(late, "clock-escalated")).isEqualTo(2);
         assertThat(told(paused, "clock-escalated")).isZero();
         assertThat(standing(paused).state()).isEqualTo(State.ON_TIME);
@@ -286,10 +289,11 @@ class EstClockIT {
 
     private static String file(String when) {
         CLOCK.move(at(when));
-        Map<String, Object> form = new HashMap<>(Scenario.read(Path.of("src/test/resources/scenarios/est/application.values"))
-                .steps()
-                .getFirst()
-                .values());
+        Map<String, Object> form =
+                new HashMap<>(Scenario.read(Path.of("src/test/resources/scenarios/est/application.values"))
+                        .steps()
+                        .getFirst()
+                        .values());
         String mark = "-" + ++filed;
         List.of("companyName", "address").forEach(field -> form.put(field, form.get(field) + mark));
         return PATIENT.on(() -> engine.cases().start(FOUNDER, EstService.KEY, form, "key" + mark));

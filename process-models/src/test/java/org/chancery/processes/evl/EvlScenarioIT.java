@@ -147,7 +147,9 @@ class EvlScenarioIT {
         assertThat(office.told().kind()).isEqualTo(Notices.Kind.RESCHEDULED);
         assertThat(office.told().number()).isEqualTo(4);
         office.complete(
-                "amr", "register", Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "不符"));
+                "amr",
+                "register",
+                Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "不符"));
     }
 
     @Test

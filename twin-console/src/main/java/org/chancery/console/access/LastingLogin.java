@@ -80,7 +80,8 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
     }
 
     private static Optional<LoginTicket> held(HttpServletRequest request) {
-        return Optional.ofNullable(request.getSession(false)).map(session -> (LoginTicket) session.getAttribute(TICKET));
+        return Optional.ofNullable(request.getSession(false))
+                .map(session -> (LoginTicket) session.getAttribute(TICKET));
     }
 
     private static Optional<SignedIn> leave(HttpServletRequest request) {
@@ -175,10 +176,13 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
 
     /** The log-in that this browser had until now. */
     private void endShown(HttpServletRequest request) {
-        shown(request).flatMap(tickets::open).filter(ticket -> !tickets.isOver(ticket)).ifPresent(ticket -> {
-            String person = tickets.named(ticket).map(Account::personId).orElse("");
-            open.end(OpenLogins.Open.of(ticket, person, ClientNetwork.of(request)), Outcome.SIGNED_OUT);
-        });
+        shown(request)
+                .flatMap(tickets::open)
+                .filter(ticket -> !tickets.isOver(ticket))
+                .ifPresent(ticket -> {
+                    String person = tickets.named(ticket).map(Account::personId).orElse("");
+                    open.end(OpenLogins.Open.of(ticket, person, ClientNetwork.of(request)), Outcome.SIGNED_OUT);
+                });
     }
 
     private static Optional<String> shown(HttpServletRequest request) {

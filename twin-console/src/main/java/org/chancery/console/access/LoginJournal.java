@@ -100,7 +100,8 @@ public final class LoginJournal {
         long lines = counted.keySet().stream()
                 .filter(other -> other.person().isEmpty() == person.isEmpty())
                 .count();
-        boolean fits = counted.containsKey(alike) || lines < (person.isEmpty() ? LINES_OF_STRANGERS : LINES_OF_ACCOUNTS);
+        boolean fits =
+                counted.containsKey(alike) || lines < (person.isEmpty() ? LINES_OF_STRANGERS : LINES_OF_ACCOUNTS);
         count(fits ? alike : new Alike(way, how, "", ""));
     }
 

@@ -26,7 +26,9 @@ class LoginParts {
         Ledger ledger = engine.ledger();
         return new OtherNodes(
                 ledger.members(),
-                () -> ledger.status().peers().stream().map(LedgerStatus.Peer::id).toList());
+                () -> ledger.status().peers().stream()
+                        .map(LedgerStatus.Peer::id)
+                        .toList());
     }
 
     @Bean

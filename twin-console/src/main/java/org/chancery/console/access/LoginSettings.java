@@ -54,7 +54,8 @@ public record LoginSettings(
             @DefaultValue List<Grant> grants) {
 
         public Provider {
-            clientSecretFile = clientSecretFile == null ? Path.of("") : clientSecretFile; // an empty text binds to nothing
+            clientSecretFile =
+                    clientSecretFile == null ? Path.of("") : clientSecretFile; // an empty text binds to nothing
             grants = List.copyOf(grants);
             if (!issuer.isEmpty()) {
                 require(isSafe(issuer), "provider.issuer must be an https address, or one of this machine");

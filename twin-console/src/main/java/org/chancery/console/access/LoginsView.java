@@ -97,7 +97,8 @@ public class LoginsView extends Screen implements BeforeEnterObserver {
         filters.addClassName("filters");
         filters.setAriaLabel(t("logins.filters"));
         for (boolean failures : List.of(false, true)) {
-            RouterLink link = new Asked(asked.person(), failures, 0).link(t(failures ? "logins.failures" : "logins.all"));
+            RouterLink link =
+                    new Asked(asked.person(), failures, 0).link(t(failures ? "logins.failures" : "logins.all"));
             if (failures == asked.failures()) {
                 link.getElement().setAttribute("aria-current", "true");
             }

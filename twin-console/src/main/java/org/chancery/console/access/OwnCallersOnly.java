@@ -26,7 +26,8 @@ final class OwnCallersOnly extends OncePerRequestFilter {
     private static final String DEPLOYMENT = "/engine-rest/deployment/create";
 
     /** Has no body, and Camunda's client for JavaScript names no type for it. */
-    private static final Pattern UNLOCK = Pattern.compile("/engine-rest(/engine/[a-z0-9]+)?/external-task/[^/]+/unlock");
+    private static final Pattern UNLOCK =
+            Pattern.compile("/engine-rest(/engine/[a-z0-9]+)?/external-task/[^/]+/unlock");
 
     /** What anyone may read and nothing of it depends on who asks, so that other sites may link to it. */
     private static final Pattern PUBLIC = Pattern.compile("/api/(ledger/status|receipts/[^/]+(/later)?)");

@@ -85,7 +85,8 @@ final class PasskeyChecks {
             CredentialRecord credential = new CredentialRecordImpl(
                     new AttestationObjectConverter(converter).convert(known.attestation()), null, null, null);
             credential.setCounter(Math.max(count, credential.getCounter()));
-            return checks.verify(shown.data(), new AuthenticationParameters(server(asked), credential, null, true, true))
+            return checks.verify(
+                            shown.data(), new AuthenticationParameters(server(asked), credential, null, true, true))
                     .getAuthenticatorData()
                     .getSignCount();
         });

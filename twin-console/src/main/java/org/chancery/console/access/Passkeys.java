@@ -90,8 +90,7 @@ public final class Passkeys {
      * @throws EngineException if it could not be kept
      */
     boolean add(Account person, String name, PasskeyChallenge asked, String answer) {
-        Optional<PasskeyChecks.Made> made =
-                isTimely(asked) ? checks.obtain().made(asked, answer) : Optional.empty();
+        Optional<PasskeyChecks.Made> made = isTimely(asked) ? checks.obtain().made(asked, answer) : Optional.empty();
         made.ifPresent(one -> logins.addPasskey(
                 person.actor(),
                 Fingerprint.of(one.id()),

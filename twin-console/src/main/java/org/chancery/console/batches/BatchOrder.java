@@ -46,7 +46,9 @@ public record BatchOrder(Workshop workshop, Div place) {
     private ActForm form(DryRun shown, String service, Locale locale) {
         Act act = shown.request().act();
         Facts facts = new RequestFacts(workshop, shown.request(), service, locale)
-                .fact(t("dry-run.count"), Workshop.styled(new Span(t("batch.number", shown.items().size())), "dry-count"));
+                .fact(
+                        t("dry-run.count"),
+                        Workshop.styled(new Span(t("batch.number", shown.items().size())), "dry-count"));
         if (shown.left() > 0) {
             facts.fact(t("dry-run.left"), t("batch.number", shown.left()));
         }

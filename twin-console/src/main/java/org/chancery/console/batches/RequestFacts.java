@@ -19,7 +19,9 @@ class RequestFacts extends Facts {
             case RETRY ->
                 fact(
                         getTranslation("batch.cause"),
-                        new Anchor(Workshop.address("incidents", "cause", request.subject()), new Code(request.subject())));
+                        new Anchor(
+                                Workshop.address("incidents", "cause", request.subject()),
+                                new Code(request.subject())));
             case MIGRATE ->
                 fact(getTranslation("batch.version"), getTranslation("batch.versions", request.from(), request.to()));
             case SUSPEND, RESUME -> fact(getTranslation("batch.version"), String.valueOf(request.from()));

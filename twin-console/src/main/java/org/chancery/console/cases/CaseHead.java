@@ -36,7 +36,8 @@ class CaseHead extends Div {
                 .ifPresentOrElse(
                         ended -> dates.fact(getTranslation("case.ended"), time.minute(ended, getLocale())),
                         () -> summary.promised()
-                                .ifPresent(by -> dates.fact(getTranslation("case.promised"), time.day(by, getLocale()))));
+                                .ifPresent(
+                                        by -> dates.fact(getTranslation("case.promised"), time.day(by, getLocale()))));
         summary.statutory().ifPresent(by -> dates.fact(getTranslation("case.statutory"), time.day(by, getLocale())));
         if (shards.all().size() > 1) {
             ShardAddress address = new ShardAddress(shards.of(summary.number()));

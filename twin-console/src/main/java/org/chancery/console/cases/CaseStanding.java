@@ -59,7 +59,8 @@ class CaseStanding extends Div {
         }
         for (Tasks.Task task : mine) {
             RouterLink link = new RouterLink(
-                    getTranslation("case.todo", texts.element(task.definitionId(), task.element(), task.name(), locale)),
+                    getTranslation(
+                            "case.todo", texts.element(task.definitionId(), task.element(), task.name(), locale)),
                     InboxView.class);
             link.setQueryParameters(InboxView.address(task.id()));
             link.addClassNames("action", "primary");

@@ -43,8 +43,8 @@ public class OperatorActs extends Div {
             String leaf = String.valueOf(act.leaf());
             Span when = new Span(time.second(act.at(), getLocale()));
             when.addClassName("muted");
-            String who = people.name(act.actor(), getLocale())
-                    .orElseGet(() -> getTranslation(people.unnamed(act.actor())));
+            String who =
+                    people.name(act.actor(), getLocale()).orElseGet(() -> getTranslation(people.unnamed(act.actor())));
             rows.row(
                     new Span(words.plain(act)),
                     new Div(new Div(who), when),

@@ -19,18 +19,17 @@ record OperatorSteps(StepWords words) {
     /** What follows the name of the act. */
     String more(Cases.Step step) {
         Map<String, Object> details = step.details();
-        String what =
-                switch (step.transition()) {
-                    case "edited" -> edited(details);
-                    case "course-changed", "restarted" ->
-                        translate(
-                                "trail.course",
-                                elements(details.get("stood")),
-                                elements(details.get("cancelled")),
-                                elements(details.get("begun")));
-                    case "version-changed" -> translate("trail.version", details.get("from"), details.get("to"));
-                    default -> "";
-                };
+        String what = switch (step.transition()) {
+            case "edited" -> edited(details);
+            case "course-changed", "restarted" ->
+                translate(
+                        "trail.course",
+                        elements(details.get("stood")),
+                        elements(details.get("cancelled")),
+                        elements(details.get("begun")));
+            case "version-changed" -> translate("trail.version", details.get("from"), details.get("to"));
+            default -> "";
+        };
         return (what + " " + translate("trail.ground", translate("act.ground." + details.get("ground")))).strip();
     }
 

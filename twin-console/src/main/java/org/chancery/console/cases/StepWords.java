@@ -92,7 +92,8 @@ record StepWords(
                         translate("trail.returned." + step.details().get("reason"), message(step));
                     case "clock-paused", "clock-resumed", "clock-lapsed" ->
                         translate("clock.ground." + step.details().get("ground"));
-                    case "clock-escalated" -> translate("clock.limit." + step.details().get("limit"));
+                    case "clock-escalated" ->
+                        translate("clock.limit." + step.details().get("limit"));
                     case "deadlines" ->
                         Stream.of("promised", "statutory")
                                 .map(name -> translate("case." + name) + " " + day(fact(step, name)))

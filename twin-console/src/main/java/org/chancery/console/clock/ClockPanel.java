@@ -99,7 +99,8 @@ public class ClockPanel extends Section {
         return with.deadlines().waiting(reader, number).map(waiting -> {
             String step = waiting.element().isEmpty()
                     ? ""
-                    : with.models().element(waiting.definitionId(), waiting.element(), waiting.elementName(), getLocale());
+                    : with.models()
+                            .element(waiting.definitionId(), waiting.element(), waiting.elementName(), getLocale());
             return words.why(waiting, step, standing);
         });
     }

@@ -33,7 +33,8 @@ record ChartForms(DutyScreens with, Chart chart, Locale locale, Consumer<String>
         Field name = form.line("name", t("duties.name.hint"), department.name());
         Field codes = form.line("jurisdictions", t("duties.department.hint"), joined(department.jurisdictions()));
         form.submits(t("duties.save"), () -> {
-            refuseTaken(fresh && chart.departments().stream().anyMatch(one -> one.code().equals(code.value())));
+            refuseTaken(fresh
+                    && chart.departments().stream().anyMatch(one -> one.code().equals(code.value())));
             with.duties()
                     .saveDepartment(
                             SignedIn.actor(),
@@ -69,7 +70,8 @@ record ChartForms(DutyScreens with, Chart chart, Locale locale, Consumer<String>
         Field groups = form.line("groups", t("duties.groups.hint"), joined(position.groups()));
         Field codes = form.line("jurisdictions", t("duties.position.hint"), joined(position.jurisdictions()));
         form.submits(t("duties.save"), () -> {
-            refuseTaken(fresh && chart.positions().stream().anyMatch(one -> one.code().equals(code.value())));
+            refuseTaken(fresh
+                    && chart.positions().stream().anyMatch(one -> one.code().equals(code.value())));
             with.duties()
                     .savePosition(
                             SignedIn.actor(),

@@ -51,8 +51,8 @@ class CoverForm extends EntryForm {
                 .filter(person -> !coverable.equals(List.of(person)))
                 .toList();
         String choose = getTranslation("duties.choose");
-        Field absent =
-                choice("absent", choose, with.byName(coverable, getLocale()), words, coverable.contains(own) ? own : "");
+        Field absent = choice(
+                "absent", choose, with.byName(coverable, getLocale()), words, coverable.contains(own) ? own : "");
         Field deputy = choice("deputy", choose, deputies, words, "");
         Field from = day("from", today);
         Field until = day("until", today);

@@ -46,7 +46,9 @@ public class SubstitutionsView extends Screen {
         this.time = time;
         this.clock = clock;
         addClassNames("wide", "duties");
-        engine.models().services().forEach(one -> services.put(one.key(), ModelTexts.choose(one.titles(), getLocale())));
+        engine.models()
+                .services()
+                .forEach(one -> services.put(one.key(), ModelTexts.choose(one.titles(), getLocale())));
         Paragraph lead = new Paragraph(t("duties.substitutions.lead"));
         lead.addClassName("lead");
         add(new H1(t("duties.substitutions")), lead, above, body);

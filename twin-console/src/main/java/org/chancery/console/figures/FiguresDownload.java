@@ -93,7 +93,13 @@ class FiguresDownload {
         figures()
                 .open(SignedIn.actor())
                 .forEach(open -> csv.row(
-                        open.service(), now, open.onTime(), open.atRisk(), open.late(), open.paused(), open.withoutLimit()));
+                        open.service(),
+                        now,
+                        open.onTime(),
+                        open.atRisk(),
+                        open.late(),
+                        open.paused(),
+                        open.withoutLimit()));
         return file("open", csv);
     }
 

@@ -55,7 +55,8 @@ enum Heat {
 
     private static Mark duration(Step step, Amounts amounts) {
         Note note = of(step.standing(), amounts.time(step.completed().percentile(50)));
-        boolean told = step.completed().count() > 0 && (step.work() || step.target().isPresent());
+        boolean told =
+                step.completed().count() > 0 && (step.work() || step.target().isPresent());
         return new Mark(step.element(), note.tone(), told ? List.of(note) : List.of());
     }
 

@@ -70,7 +70,9 @@ public class HeatView extends FiguresScreen {
         counting.show(
                 () -> engine.workplace().statistics().steps(actor, version.key(), version.sha256(), period),
                 steps -> figures(version, heat, window, steps),
-                heat == Heat.NOW ? t("figures.counted.now", time.second(period.until(), getLocale())) : counted(period));
+                heat == Heat.NOW
+                        ? t("figures.counted.now", time.second(period.until(), getLocale()))
+                        : counted(period));
     }
 
     private Heat offerHeats(Actor actor) {

@@ -79,7 +79,12 @@ public class LevelsView extends FiguresScreen {
         }
         part.add(new Tiles()
                 .tile("within", "check", t("figures.open.on-time"), amounts.count(all.onTime()))
-                .tile("sometimes", "warning", t("figures.open.at-risk"), amounts.count(all.atRisk()), list("at-risk", service))
+                .tile(
+                        "sometimes",
+                        "warning",
+                        t("figures.open.at-risk"),
+                        amounts.count(all.atRisk()),
+                        list("at-risk", service))
                 .tile("over", "late", t("figures.open.late"), amounts.count(all.late()), list("late", service))
                 .tile("plain", "pause", t("figures.open.paused"), amounts.count(all.paused()))
                 .tile("plain", "clock", t("figures.without-limit"), amounts.count(all.withoutLimit())));
@@ -111,7 +116,12 @@ public class LevelsView extends FiguresScreen {
                 hint(t("figures.closed.about")),
                 new Tiles()
                         .tile("often-1", "check", t("figures.closed.in-time"), amounts.count(all.inTime()))
-                        .tile("over", "late", t("figures.closed.late"), amounts.count(all.late()), list("closed-late", service))
+                        .tile(
+                                "over",
+                                "late",
+                                t("figures.closed.late"),
+                                amounts.count(all.late()),
+                                list("closed-late", service))
                         .tile("plain", "chart", t("figures.closed.share"), share(all))
                         .tile("plain", "clock", t("figures.median"), percentile(all, 50))
                         .tile("plain", "clock", t("figures.p90"), percentile(all, 90)));

@@ -31,7 +31,9 @@ class SlotChart extends Div {
             axis.addComponentAtIndex(1, new Span(columns.get(columns.size() / 2).name()));
         }
         Div legend = part("legend");
-        legend.add(key("in-time", getTranslation("figures.closed.in-time")), key("late", getTranslation("figures.closed.late")));
+        legend.add(
+                key("in-time", getTranslation("figures.closed.in-time")),
+                key("late", getTranslation("figures.closed.late")));
         add(scale, plot, axis, legend);
     }
 
@@ -46,7 +48,11 @@ class SlotChart extends Div {
 
     private Div column(Column column, long top) {
         Div stack = new Div();
-        stack.setTitle(getTranslation("figures.column", column.name(), column.closed().inTime(), column.closed().late()));
+        stack.setTitle(getTranslation(
+                "figures.column",
+                column.name(),
+                column.closed().inTime(),
+                column.closed().late()));
         bar(stack, "late", column.closed().late(), top);
         bar(stack, "in-time", column.closed().inTime(), top);
         return stack;

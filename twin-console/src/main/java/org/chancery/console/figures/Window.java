@@ -81,6 +81,7 @@ enum Window {
             case MONTHS -> english ? "MMM yyyy" : "yyyy年M月";
             default -> english ? "d MMM" : "M月d日";
         };
-        return DateTimeFormatter.ofPattern(pattern, Locale.UK).format(slot.from().atZone(zone));
+        return DateTimeFormatter.ofPattern(pattern, Locale.UK)
+                .format(slot.from().atZone(zone));
     }
 }

@@ -52,13 +52,16 @@ public class DraftLine extends Component implements HasComponents {
         state.getElement().setAttribute("role", "status");
         add(save, state);
         getElement()
-                .setAttribute("data-found", found.map(draft -> say("draft.restored", draft)).orElse(""))
+                .setAttribute(
+                        "data-found",
+                        found.map(draft -> say("draft.restored", draft)).orElse(""))
                 .setAttribute("data-unsaved", getTranslation("draft.unsaved"))
                 .setAttribute("data-saving", getTranslation("draft.saving"))
                 .setAttribute("data-failed", getTranslation("draft.failed", getTranslation("draft.no-answer")))
                 .setAttribute("data-too-long", getTranslation("draft.failed", getTranslation("draft.too-long")))
                 .addEventListener(
-                        "draft-save", event -> save(event.getEventData().get("event.detail").asString()))
+                        "draft-save",
+                        event -> save(event.getEventData().get("event.detail").asString()))
                 .addEventData("event.detail");
     }
 

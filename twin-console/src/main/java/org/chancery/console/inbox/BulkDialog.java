@@ -113,7 +113,12 @@ class BulkDialog extends HtmlContainer {
     }
 
     private void offer(Bulk bulk, Paragraph request, boolean undoable) {
-        String counted = words.t("inbox.bulk.dry", bulk.total(), bulk.left(), bulk.unchanged(), bulk.refused().size());
+        String counted = words.t(
+                "inbox.bulk.dry",
+                bulk.total(),
+                bulk.left(),
+                bulk.unchanged(),
+                bulk.refused().size());
         show(request, strong(counted), reasons(bulk), new Paragraph(words.t("inbox.bulk.dry.note")));
         if (bulk.left() > 0) {
             buttons.add(primary(words.t("inbox.bulk.go", bulk.left()), () -> run(bulk, undoable)));
@@ -143,8 +148,8 @@ class BulkDialog extends HtmlContainer {
                     so.setText(words.t("inbox.bulk.progress", made, all));
                 },
                 () -> stopped.set(true));
-        Consumer<Optional<EngineException>> ended = ui.accessLater(
-                (Optional<EngineException> halt) -> result(bulk, halt, undoable), () -> {});
+        Consumer<Optional<EngineException>> ended =
+                ui.accessLater((Optional<EngineException> halt) -> result(bulk, halt, undoable), () -> {});
         Thread.ofPlatform().daemon().name("bulk").start(() -> ended.accept(work(bulk, progress)));
     }
 
@@ -167,7 +172,8 @@ class BulkDialog extends HtmlContainer {
     }
 
     private void result(Bulk bulk, Optional<EngineException> halt, boolean undoable) {
-        Paragraph sum = strong(words.t("inbox.bulk.result", bulk.done(), bulk.refused().size(), bulk.unchanged()));
+        Paragraph sum =
+                strong(words.t("inbox.bulk.result", bulk.done(), bulk.refused().size(), bulk.unchanged()));
         sum.setId("bulk-result");
         show(sum, reasons(bulk));
         halt.ifPresent(refusal -> body.add(refusals.notice(refusal, words.locale())));
@@ -189,14 +195,17 @@ class BulkDialog extends HtmlContainer {
     /** Each reason once, with the cases that it holds for. */
     private Div reasons(Bulk bulk) {
         Map<String, List<Tasks.Task>> byReason = new LinkedHashMap<>();
-        bulk.refused().forEach(one -> byReason.computeIfAbsent(
-                        refusals.text(one.why(), words.locale()), reason -> new ArrayList<>())
-                .add(one.task()));
+        bulk.refused()
+                .forEach(one -> byReason.computeIfAbsent(
+                                refusals.text(one.why(), words.locale()), reason -> new ArrayList<>())
+                        .add(one.task()));
         Div reasons = new Div();
         reasons.addClassName("bulk-reasons");
         byReason.forEach((reason, tasks) -> {
             UnorderedList cases = new UnorderedList();
-            tasks.stream().limit(NAMED).forEach(task -> cases.add(new ListItem(task.caseNumber() + " " + task.title())));
+            tasks.stream()
+                    .limit(NAMED)
+                    .forEach(task -> cases.add(new ListItem(task.caseNumber() + " " + task.title())));
             if (tasks.size() > NAMED) {
                 cases.add(new ListItem(words.t("inbox.bulk.more", tasks.size() - NAMED)));
             }

@@ -35,7 +35,8 @@ class FilterForm extends Div {
         this.words = words;
         Filter filter = address.filter();
         List<Step> steps = choices.steps();
-        Field service = choice("service", words.t("inbox.form.service"), filter.service(), by(steps, Step::service, words::service));
+        Field service = choice(
+                "service", words.t("inbox.form.service"), filter.service(), by(steps, Step::service, words::service));
         Field step = choice("step", words.t("inbox.form.step"), filter.step(), by(steps, Step::element, words::name));
         Map<String, Column> columns = new LinkedHashMap<>();
         choices.columns().stream()
@@ -68,7 +69,11 @@ class FilterForm extends Div {
                     .findFirst()
                     .orElse("");
             Field field = test == Test.IS
-                    ? choice(id, words.name(column), value, by(column.options(), one -> one, one -> words.value(column, one)))
+                    ? choice(
+                            id,
+                            words.name(column),
+                            value,
+                            by(column.options(), one -> one, one -> words.value(column, one)))
                     : line(id, words.t("inbox.form." + test, words.name(column)), value);
             asked.add(new Asked(column.key(), test, field));
         }

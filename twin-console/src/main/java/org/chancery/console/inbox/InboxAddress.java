@@ -73,7 +73,8 @@ record InboxAddress(Filter filter, Sort sort, int page, Selection selection, Str
     }
 
     static String text(Sort sort) {
-        return (sort.descending() ? "-" : "") + (sort.by() == Sort.By.COLUMN ? COLUMN + sort.column() : word(sort.by()));
+        return (sort.descending() ? "-" : "")
+                + (sort.by() == Sort.By.COLUMN ? COLUMN + sort.column() : word(sort.by()));
     }
 
     QueryParameters query() {

@@ -58,14 +58,16 @@ class InboxTools extends Div {
         find.setAttribute("class", "action");
         Element form = new Element("form").appendChild(typed, find);
         form.setAttribute("role", "search").setAttribute("class", "inbox-search");
-        form.addEventListener("submit", submit -> find(typed.getProperty("value", "").strip()))
+        form.addEventListener(
+                        "submit", submit -> find(typed.getProperty("value", "").strip()))
                 .preventDefault();
         return form;
     }
 
     /** Whoever looks for a case does not know who holds it, or where: a search begins with all that they may see. */
     private void find(String text) {
-        go.accept(address.listing(Filter.of(text.isEmpty() ? Whose.TO_DO : Whose.GROUPS).searching(text)));
+        go.accept(address.listing(
+                Filter.of(text.isEmpty() ? Whose.TO_DO : Whose.GROUPS).searching(text)));
     }
 
     void show(InboxAddress now, Choices choices) {

@@ -34,8 +34,9 @@ final class Paced implements Runnable {
             restsUntil = ended + Math.min(REST * (ended - begun), LONGEST_REST_NANOS);
         } else if (!waiting) {
             waiting = true;
-            screen.getUI().ifPresent(ui -> CompletableFuture.delayedExecutor(restsUntil - begun, TimeUnit.NANOSECONDS)
-                    .execute(ui.accessLater(this::rested, () -> {})));
+            screen.getUI()
+                    .ifPresent(ui -> CompletableFuture.delayedExecutor(restsUntil - begun, TimeUnit.NANOSECONDS)
+                            .execute(ui.accessLater(this::rested, () -> {})));
         }
     }
 

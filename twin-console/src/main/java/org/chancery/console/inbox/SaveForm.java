@@ -40,7 +40,11 @@ class SaveForm extends Div {
         Filter filter = address.filter().searching("");
         Field name = Field.line("save-name", words.t("inbox.save.name"), "");
         Field group = Field.choice(
-                "save-group", words.t("inbox.save.group"), words.t("inbox.save.own"), choices.departments(), words::department);
+                "save-group",
+                words.t("inbox.save.group"),
+                words.t("inbox.save.own"),
+                choices.departments(),
+                words::department);
         Div fields = new Div(name, group);
         fields.addClassName("inbox-fields");
         NativeButton save = new NativeButton(

@@ -109,7 +109,8 @@ class TaskList extends Div {
     }
 
     private TaskRow row(Row row, List<Column> columns) {
-        Consumer<Boolean> ticked = on -> listener.selected(address.selection().with(row.task().id(), on));
+        Consumer<Boolean> ticked =
+                on -> listener.selected(address.selection().with(row.task().id(), on));
         return new TaskRow(row, columns, words, panels, Optional.of(ticked).filter(allowed -> staff));
     }
 

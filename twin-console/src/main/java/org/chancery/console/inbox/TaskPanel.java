@@ -62,8 +62,9 @@ class TaskPanel extends Div {
     /** Where the case's papers stand below a long form, not beside it. */
     private NativeButton wayTo(Div beside) {
         beside.getElement().setAttribute("tabindex", "-1");
-        NativeButton way = new NativeButton(getTranslation("papers.beside"), click -> beside.getElement()
-                .executeJs("this.focus({preventScroll: true}); this.scrollIntoView()"));
+        NativeButton way = new NativeButton(
+                getTranslation("papers.beside"),
+                click -> beside.getElement().executeJs("this.focus({preventScroll: true}); this.scrollIntoView()"));
         way.addClassNames("link", "to-papers");
         way.setVisible(beside.getComponentCount() > 0);
         return way;

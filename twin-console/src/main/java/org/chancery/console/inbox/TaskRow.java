@@ -49,7 +49,8 @@ class TaskRow extends ListItem {
                 Optional<Value> value = Optional.ofNullable(row.values().get(column.key()));
                 data.add(new Span(
                         span("task-label", words.name(column)),
-                        new Span(value.map(one -> words.value(column, one.text())).orElse("–"))));
+                        new Span(value.map(one -> words.value(column, one.text()))
+                                .orElse("–"))));
             }
         }
         return data;
@@ -62,13 +63,12 @@ class TaskRow extends ListItem {
     void show(Row row) {
         mark(false);
         due.setText(words.due(row));
-        String state =
-                switch (row.urgency()) {
-                    case OVERDUE -> "late";
-                    case AT_RISK -> "risk";
-                    case PAUSED, SUSPENDED -> "paused";
-                    case IN_TIME -> words.isDueToday(row) ? "today" : "later";
-                };
+        String state = switch (row.urgency()) {
+            case OVERDUE -> "late";
+            case AT_RISK -> "risk";
+            case PAUSED, SUSPENDED -> "paused";
+            case IN_TIME -> words.isDueToday(row) ? "today" : "later";
+        };
         due.getElement().setAttribute("data-due", state);
         switch (row.urgency()) {
             case OVERDUE -> due.getElement().setAttribute("data-icon", "late");

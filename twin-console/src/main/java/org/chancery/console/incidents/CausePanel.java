@@ -41,8 +41,8 @@ class CausePanel extends Div {
     private final Div acting = new Div();
     private final Div list = new Div();
     private final Div whileStuck = new Div();
-    private final Notice gone = new Notice(
-            Notice.Kind.DONE, getTranslation("incidents.gone"), getTranslation("incidents.gone.text"));
+    private final Notice gone =
+            new Notice(Notice.Kind.DONE, getTranslation("incidents.gone"), getTranslation("incidents.gone.text"));
     private transient Optional<Cause> drawn = Optional.empty();
 
     CausePanel(Workshop workshop, String id) {
@@ -81,8 +81,10 @@ class CausePanel extends Div {
                 });
         if (buttons.getComponentCount() == 0 && cause.source() != Source.MESSAGE) {
             buttons.add(Workshop.styled(
-                    Workshop.action(t("incidents.retry-all"), () -> new BatchOrder(workshop, acting)
-                            .open(Request.retry(id), cause.service(), cause.definitionId())),
+                    Workshop.action(
+                            t("incidents.retry-all"),
+                            () -> new BatchOrder(workshop, acting)
+                                    .open(Request.retry(id), cause.service(), cause.definitionId())),
                     "primary"));
         }
         list(cause, incidents);
@@ -96,7 +98,8 @@ class CausePanel extends Div {
                 .fact(t("incidents.first"), workshop.time().second(cause.first(), locale))
                 .fact(t("incidents.last"), workshop.time().second(cause.last(), locale));
         cause.note().ifPresent(note -> {
-            String by = workshop.person(note.by(), this) + " · " + workshop.time().minute(note.at(), locale);
+            String by =
+                    workshop.person(note.by(), this) + " · " + workshop.time().minute(note.at(), locale);
             all.fact(t("incidents.note"), new Div(new Div(note.text()), Workshop.styled(new Span(by), "muted")));
         });
         return all;

@@ -43,7 +43,8 @@ record CaseActs(Workshop workshop, String number, Course course, Div place, Runn
                 t("intervene.correct.of", variable.name()),
                 ground -> operations()
                         .edit(SignedIn.actor(), number, variable.name(), variable.value(), after.value(), ground),
-                new Facts().fact(t("intervene.before"), new Code(variable.value().isEmpty() ? "–" : variable.value())),
+                new Facts()
+                        .fact(t("intervene.before"), new Code(variable.value().isEmpty() ? "–" : variable.value())),
                 after);
     }
 
@@ -53,7 +54,8 @@ record CaseActs(Workshop workshop, String number, Course course, Div place, Runn
         Ticks cancel = new Ticks(t("intervene.cancel"), course.tokens(), this::name);
         Ticks begin = new Ticks(t("intervene.begin"), course.targets(), this::name);
         Runnable preview = () -> after.setText(names(Stream.concat(
-                        course.tokens().stream().filter(token -> !cancel.ticked().contains(token)),
+                        course.tokens().stream()
+                                .filter(token -> !cancel.ticked().contains(token)),
                         begin.ticked().stream())
                 .toList()));
         cancel.onChange(preview);

@@ -55,12 +55,13 @@ class MappingRows extends Div {
     private Component choice(Mapping mapping, String name) {
         Map<String, String> options = new LinkedHashMap<>(Map.of("", getTranslation("migration.unmapped")));
         mapping.choices().forEach(choice -> options.put(choice, name(choice)));
-        Pick pick = new Pick("map-" + mapping.element(), options, mapping.target().orElse(""), target -> {
-            Map<String, String> renamed = new HashMap<>(request.renamed());
-            renamed.put(mapping.element(), target);
-            renamed.values().remove("");
-            return Request.migration(request.subject(), request.from(), request.to(), renamed);
-        });
+        Pick pick =
+                new Pick("map-" + mapping.element(), options, mapping.target().orElse(""), target -> {
+                    Map<String, String> renamed = new HashMap<>(request.renamed());
+                    renamed.put(mapping.element(), target);
+                    renamed.values().remove("");
+                    return Request.migration(request.subject(), request.from(), request.to(), renamed);
+                });
         pick.getElement().setAttribute("aria-label", getTranslation("migration.becomes.of", name));
         return Workshop.styled(new Div(pick), "ground-field");
     }

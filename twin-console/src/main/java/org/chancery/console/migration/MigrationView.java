@@ -122,7 +122,12 @@ public class MigrationView extends Screen implements BeforeEnterObserver {
         beforeName.setText(t("migration.from", request.from()));
         afterName.setText(t("migration.to", request.to()));
         draw(before, from, beforeName, mappings.stream().map(Mapping::element).toList(), blocked);
-        draw(after, to, afterName, mappings.stream().flatMap(one -> one.target().stream()).toList(), List.of());
+        draw(
+                after,
+                to,
+                afterName,
+                mappings.stream().flatMap(one -> one.target().stream()).toList(),
+                List.of());
         mapping.add(
                 mappings.isEmpty()
                         ? Workshop.styled(new Div(new Paragraph(t("migration.nobody"))), "empty")
@@ -130,10 +135,14 @@ public class MigrationView extends Screen implements BeforeEnterObserver {
         verdict.add(
                 blocked.isEmpty()
                         ? Workshop.styled(
-                                Workshop.action(t("migration.preview"), () -> new BatchOrder(workshop, acting)
-                                        .open(request, request.subject(), from)),
+                                Workshop.action(
+                                        t("migration.preview"),
+                                        () -> new BatchOrder(workshop, acting).open(request, request.subject(), from)),
                                 "primary")
-                        : new Notice(Notice.Kind.PROBLEM, t("migration.blocked"), t("migration.blocked.text", blocked.size())));
+                        : new Notice(
+                                Notice.Kind.PROBLEM,
+                                t("migration.blocked"),
+                                t("migration.blocked.text", blocked.size())));
     }
 
     private Div versionChoice(Request request, Set<Integer> versions) {

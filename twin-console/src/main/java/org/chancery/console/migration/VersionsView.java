@@ -94,7 +94,8 @@ public class VersionsView extends Screen implements BeforeEnterObserver {
         Div acts = Workshop.styled(new Div(), "links");
         if (version != newest) {
             Request bare = Request.migration(service.key(), version.number(), newest.number(), Map.of());
-            acts.add(new Anchor(MigrationView.ROUTE + "?" + MigrationView.address(bare).getQueryString(), t("versions.migrate")));
+            acts.add(new Anchor(
+                    MigrationView.ROUTE + "?" + MigrationView.address(bare).getQueryString(), t("versions.migrate")));
         }
         if (version.open() > version.suspended()) {
             acts.add(suspension(service, version, true));
@@ -111,8 +112,9 @@ public class VersionsView extends Screen implements BeforeEnterObserver {
     private NativeButton suspension(Service service, Version version, boolean halt) {
         Request request = Request.suspension(service.key(), version.number(), halt);
         return Workshop.styled(
-                new NativeButton(t(halt ? "versions.suspend" : "versions.resume"), click -> new BatchOrder(workshop, acting)
-                        .open(request, service.key(), version.definitionId())),
+                new NativeButton(
+                        t(halt ? "versions.suspend" : "versions.resume"),
+                        click -> new BatchOrder(workshop, acting).open(request, service.key(), version.definitionId())),
                 "link");
     }
 

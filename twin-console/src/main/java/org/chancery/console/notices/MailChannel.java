@@ -68,14 +68,22 @@ public final class MailChannel implements NoticeChannel {
     private static Properties properties(MailSettings settings) {
         Properties properties = new Properties();
         Map.of(
-                        "starttls.enable", settings.security() == Security.STARTTLS,
-                        "starttls.required", settings.security() == Security.STARTTLS,
-                        "ssl.enable", settings.security() == Security.TLS,
-                        "ssl.checkserveridentity", true,
-                        "connectiontimeout", settings.timeout().toMillis(),
-                        "timeout", settings.timeout().toMillis(),
-                        "writetimeout", settings.timeout().toMillis(),
-                        "quitwait", false)
+                        "starttls.enable",
+                        settings.security() == Security.STARTTLS,
+                        "starttls.required",
+                        settings.security() == Security.STARTTLS,
+                        "ssl.enable",
+                        settings.security() == Security.TLS,
+                        "ssl.checkserveridentity",
+                        true,
+                        "connectiontimeout",
+                        settings.timeout().toMillis(),
+                        "timeout",
+                        settings.timeout().toMillis(),
+                        "writetimeout",
+                        settings.timeout().toMillis(),
+                        "quitwait",
+                        false)
                 .forEach((name, value) -> properties.setProperty("mail.smtp." + name, value.toString()));
         return properties;
     }
@@ -135,7 +143,8 @@ public final class MailChannel implements NoticeChannel {
         if (failure.getNextException() instanceof SMTPAddressFailedException recipient) {
             return recipient.getReturnCode();
         }
-        return failure instanceof SMTPSendFailedException text && !text.getCommand().startsWith("MAIL")
+        return failure instanceof SMTPSendFailedException text
+                        && !text.getCommand().startsWith("MAIL")
                 ? text.getReturnCode()
                 : 0;
     }

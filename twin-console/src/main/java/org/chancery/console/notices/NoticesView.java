@@ -23,7 +23,6 @@ import org.chancery.console.access.SignedIn;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
-import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Screen;
 import org.chancery.console.shell.ShardsLeftOut;

@@ -116,7 +116,8 @@ class CommentList extends Div {
             read.addClassName("link");
             item.add(read);
         }
-        if (comment.state() == State.SHOWN && comment.by().equals(SignedIn.actor().personId())) {
+        if (comment.state() == State.SHOWN
+                && comment.by().equals(SignedIn.actor().personId())) {
             item.add(new Withdrawal(
                     getTranslation("papers.comment.own"),
                     () -> act(

@@ -49,7 +49,8 @@ class DocumentDownload {
         response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
         // Some browsers take their PDF viewer for a plug-in, and start none in a sandbox.
         response.setHeader(
-                "Content-Security-Policy", NOTHING + (content.type() == Type.PDF ? "; object-src 'self'" : "; sandbox"));
+                "Content-Security-Policy",
+                NOTHING + (content.type() == Type.PDF ? "; object-src 'self'" : "; sandbox"));
         response.getOutputStream().write(content.bytes());
     }
 }

@@ -45,9 +45,8 @@ class DocumentUpload extends Component implements HasComponents {
         hint.setId(ID + "-hint");
         hint.addClassName("hint");
         add(label, hint);
-        String accepted = types.stream()
-                .map(type -> type.media() + ",." + type.ending())
-                .collect(Collectors.joining(","));
+        String accepted =
+                types.stream().map(type -> type.media() + ",." + type.ending()).collect(Collectors.joining(","));
         getElement()
                 .appendChild(new Element("input")
                         .setAttribute("type", "file")

@@ -21,11 +21,14 @@ class Selection extends Div {
         name.setFor(id);
         select.setAttribute("id", id);
         select.addPropertyChangeListener("value", "change", change -> {});
-        options.forEach((value, text) ->
-                select.appendChild(new Element("option").setAttribute("value", value).setText(text)));
+        options.forEach((value, text) -> select.appendChild(
+                new Element("option").setAttribute("value", value).setText(text)));
         NativeButton go = new NativeButton(button, click -> {
             String chosen = select.getProperty("value", "");
-            act.accept(options.containsKey(chosen) ? chosen : options.keySet().iterator().next());
+            act.accept(
+                    options.containsKey(chosen)
+                            ? chosen
+                            : options.keySet().iterator().next());
         });
         go.addClassName("action");
         add(name);

@@ -34,7 +34,9 @@ class KeyHelp extends Div {
         Span said = new Span();
         said.setId(ID + "-said");
         said.addClassName("heard-only");
-        said.getElement().setAttribute("aria-live", "polite").setAttribute("data-nothing", getTranslation("keys.nothing"));
+        said.getElement()
+                .setAttribute("aria-live", "polite")
+                .setAttribute("data-nothing", getTranslation("keys.nothing"));
         add(dialog, said);
     }
 

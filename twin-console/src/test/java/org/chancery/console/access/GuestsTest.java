@@ -69,7 +69,9 @@ class GuestsTest {
         Account guest = guests(CITIZENS)
                 .account("f81d4fae", Map.of("preferred_username", "admin"))
                 .orElseThrow();
-        assertThat(guest.personId()).isEqualTo("p-d5f7517d-b483-f06d-16bc-4955d4c8aa7e").isEqualTo(guest.username());
+        assertThat(guest.personId())
+                .isEqualTo("p-d5f7517d-b483-f06d-16bc-4955d4c8aa7e")
+                .isEqualTo(guest.username());
         assertThat(at("https://other.example.org").pseudonym("f81d4fae")).isNotEqualTo(guest.personId());
     }
 

@@ -106,8 +106,10 @@ class ClockCasesIT {
         String number = NUMBERS.get(event.id());
         switch (event.verb()) {
             case "started" ->
-                NUMBERS.put(event.id(), PATIENT.on(() -> engine.cases()
-                        .start(FOUNDER, TimedService.KEY, Map.of("script", event.id()), "case-" + event.id())));
+                NUMBERS.put(
+                        event.id(),
+                        PATIENT.on(() -> engine.cases()
+                                .start(FOUNDER, TimedService.KEY, Map.of("script", event.id()), "case-" + event.id())));
             case "paused" -> PATIENT.act(() -> deadlines.pause(HEAD, number, event.ground()));
             case "resumed" -> PATIENT.act(() -> deadlines.resume(HEAD, number));
             case "extended" -> PATIENT.act(() -> deadlines.extend(HEAD, number));
@@ -116,7 +118,8 @@ class ClockCasesIT {
                 PATIENT.act(() -> engine.tasks().claim(HEAD, task));
                 PATIENT.complete(engine.tasks(), HEAD, task, Map.of());
             }
-            case "shows" -> SEEN.put(event.id(), deadlines.standing(FOUNDER, number).orElseThrow());
+            case "shows" ->
+                SEEN.put(event.id(), deadlines.standing(FOUNDER, number).orElseThrow());
             default -> throw new AssertionError("nobody knows how a case is " + event.verb());
         }
     }
@@ -144,7 +147,8 @@ class ClockCasesIT {
         for (Event event : script.events()) {
             if (event.verb().equals("paused")) {
                 Limit longest = limit(limits.grounds().get(event.ground()), 0);
-                pauses.add(new Pause(event.at(), legal.end(event.at(), longest, List.of()).at()));
+                pauses.add(new Pause(
+                        event.at(), legal.end(event.at(), longest, List.of()).at()));
             } else if (event.verb().equals("resumed")) {
                 pauses.add(new Pause(pauses.removeLast().from(), event.at()));
             } else if (event.verb().equals("extended")) {
@@ -152,7 +156,8 @@ class ClockCasesIT {
             }
         }
         Instant from = script.events().getFirst().at();
-        Instant statutory = legal.end(from, limit(limits.statutory(), added), pauses).at();
+        Instant statutory =
+                legal.end(from, limit(limits.statutory(), added), pauses).at();
         Instant promised = legal.end(from, limit(limits.promised(), 0), pauses).at();
         assertThat(statutory).isEqualTo(end(script.statutory()));
         assertThat(promised.isAfter(statutory) ? statutory : promised).isEqualTo(end(script.promised()));
@@ -180,7 +185,9 @@ class ClockCasesIT {
     @MethodSource("cases")
     void theConsole(ScriptedCase script) {
         ClockWords words = new ClockWords(
-                new Texts(List.of("org.chancery.console.messages")), new OfficeTime(LegalClock.SHANGHAI), Texts.ENGLISH);
+                new Texts(List.of("org.chancery.console.messages")),
+                new OfficeTime(LegalClock.SHANGHAI),
+                Texts.ENGLISH);
         Standing seen = SEEN.get(script.id());
         assertThat(words.state(seen) + words.left(seen).map(", "::concat).orElse(""))
                 .isEqualTo(script.events().getLast().more());
@@ -202,7 +209,10 @@ class ClockCasesIT {
     @Test
     void theVerifierNamesAnOfficeThatMiscounts() throws IOException {
         assertThat(verified(CHEATED))
-                .contains("Due by law 2027-01-05 18:00:00", "DOES NOT FOLLOW", "Days off, as the entries tell them: 2027-01-01")
+                .contains(
+                        "Due by law 2027-01-05 18:00:00",
+                        "DOES NOT FOLLOW",
+                        "Days off, as the entries tell them: 2027-01-01")
                 .doesNotContain("The recorded deadlines follow");
     }
 
@@ -213,8 +223,9 @@ class ClockCasesIT {
 
     @Test
     void theWitnessesNameAPauseByAnotherOffice() {
-        assertThat(judged(record ->
-                        record.contains("\"clock-paused\"") ? record.replace("\"org\":\"amr\"", "\"org\":\"tax\"") : record))
+        assertThat(judged(record -> record.contains("\"clock-paused\"")
+                        ? record.replace("\"org\":\"amr\"", "\"org\":\"tax\"")
+                        : record))
                 .filteredOn(found -> found.toString().contains("is not of amr"))
                 .hasSize(15);
     }

@@ -41,7 +41,8 @@ class InboxAddressTest {
 
     @Test
     void whatCannotBeReadIsLeftOut() {
-        assertThat(read("show=x&when=&sort=y&page=-99999999999&like.a=b&is.a=&ids=,")).isEqualTo(InboxAddress.PLAIN);
+        assertThat(read("show=x&when=&sort=y&page=-99999999999&like.a=b&is.a=&ids=,"))
+                .isEqualTo(InboxAddress.PLAIN);
     }
 
     @Test
@@ -49,7 +50,8 @@ class InboxAddressTest {
         InboxAddress selected = InboxAddress.PLAIN.selecting(Selection.ALL.with("a", false));
 
         assertThat(selected.on(2).selection().countAmong(Set.of("a", "b", "c"))).isEqualTo(2);
-        assertThat(selected.listing(selected.filter(), new Sort(Sort.By.TITLE, "", false)).selection())
+        assertThat(selected.listing(selected.filter(), new Sort(Sort.By.TITLE, "", false))
+                        .selection())
                 .isEqualTo(selected.selection());
         assertThat(selected.listing(FILTER).selection()).isEqualTo(Selection.NONE);
     }

@@ -40,9 +40,8 @@ class MailChannelTest {
     private static final NoticeWords WORDS = new NoticeWords(
             new Texts(List.of("org.chancery.console.messages")), new OfficeTime(ZoneId.of("Asia/Shanghai")));
 
-    private final GreenMail server = new GreenMail(new ServerSetup[] {
-        patient(ServerSetup.SMTP.dynamicPort()), patient(ServerSetup.SMTPS.dynamicPort())
-    });
+    private final GreenMail server = new GreenMail(
+            new ServerSetup[] {patient(ServerSetup.SMTP.dynamicPort()), patient(ServerSetup.SMTPS.dynamicPort())});
 
     private static ServerSetup patient(ServerSetup setup) {
         setup.setServerStartupTimeout(60_000);
@@ -131,7 +130,8 @@ class MailChannelTest {
     void onlyWhatCertainlyWasNotTakenIsTriedAgain(String at, String reply, Outcome outcome) throws Exception {
         try (ServerSocket door = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             CompletableFuture<Void> served = CompletableFuture.runAsync(
-                    () -> serve(door, at, Optional.ofNullable(reply)), Thread.ofPlatform().daemon()::start);
+                    () -> serve(door, at, Optional.ofNullable(reply)),
+                    Thread.ofPlatform().daemon()::start);
             assertThat(channel(door.getLocalPort(), Security.NONE).send(letter("en")))
                     .isEqualTo(outcome);
             served.join();

@@ -32,7 +32,9 @@ class NavigationTest {
             assertThat(views).containsKey(item.path());
             RolesAllowed admitted = views.get(item.path()).getAnnotation(RolesAllowed.class);
             if (admitted != null) {
-                assertThat(item.roles().stream().map(Role::name)).as(item.path()).isSubsetOf(admitted.value());
+                assertThat(item.roles().stream().map(Role::name))
+                        .as(item.path())
+                        .isSubsetOf(admitted.value());
             }
         }
     }

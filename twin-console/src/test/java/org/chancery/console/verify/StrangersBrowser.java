@@ -37,8 +37,15 @@ final class StrangersBrowser implements AutoCloseable {
     private static final String HEAD =
             "<!doctype html><title>t</title><link rel=icon href=data:,><script src=verify.js></script>";
 
-    private static final List<String> STYLES =
-            List.of("tokens.css", "console.css", "frame.css", "controls.css", "forms.css", "lists.css", "case.css", "pages.css");
+    private static final List<String> STYLES = List.of(
+            "tokens.css",
+            "console.css",
+            "frame.css",
+            "controls.css",
+            "forms.css",
+            "lists.css",
+            "case.css",
+            "pages.css");
     private static final String WINDOW =
             "<meta name=viewport content=\"width=device-width\"><meta name=color-scheme content=\"light dark\">";
 
