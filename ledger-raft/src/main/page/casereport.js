@@ -5,16 +5,16 @@ import { membersOf } from './receipt.js';
 import { Titles } from './titles.js';
 import { isSealed, ValueWords } from './valuewords.js';
 
-/** On which a legal clock may be paused. */
-const GROUNDS = new Set([
-  'SUPPLEMENT',
-  'PRIOR_DECISION',
-  'FORCE_MAJEURE',
-  'HEARING',
-  'TENDER',
-  'INSPECTION',
-  'APPRAISAL',
-  'EXPERT_REVIEW',
+/** What a process operator does to a case, each time on a ground. */
+const ORDERS = new Set([
+  'retried',
+  'edited',
+  'course-changed',
+  'restarted',
+  'version-changed',
+  'case-suspended',
+  'case-resumed',
+  'batch-item-failed',
 ]);
 
 /* A proven case in words: what was entered and decided, and every step. Labels come from the deployed files. */
@@ -79,7 +79,7 @@ export class CaseReport {
     const list = make('ol', { className: 'steps' });
     for (const step of this.transitions().filter((each) => isPlain(each, this.titles.elements))) {
       const org = step.org ? this.report.organisation(step.org) : '';
-      const told = say(`transition.${step.type}`, this.titles.element(step.element) ?? step.element, this.more(step));
+      const told = this.told(step);
       const where = [this.at(step.time), org, say('page.entry', String(step.index))].filter(Boolean).join(' · ');
       list.append(make('li', {}, [make('span', { textContent: told }), make('span', { className: 'hint', textContent: where })]));
     }
@@ -92,9 +92,32 @@ export class CaseReport {
     return moment(time, this.report.locale, this.report.zone);
   }
 
-  more({ type, facts: stated, ground }) {
+  told(step) {
+    const key = `transition.${step.type}`;
+    if (this.say(key) === key) return this.say('page.step.unknown', String(step.type));
+    const told = this.say(key, this.element(step.element), this.more(step));
+    return ORDERS.has(step.type) ? this.say('page.step.ground', told, this.coded('order', step.ground)) : told;
+  }
+
+  element(id) {
+    return this.titles.element(id) ?? id ?? '–';
+  }
+
+  /** A code in words; itself if there are none. */
+  coded(kind, name) {
+    const key = `${kind}.${name}`;
+    return this.say(key) === key ? String(name ?? '–') : this.say(key);
+  }
+
+  more({ type, facts: stated, ground, name, begun, to }) {
+    if (type === 'edited') return this.titles.field(name) ?? String(name);
+    if (type === 'version-changed') return String(to);
+    if (type === 'course-changed' || type === 'restarted') {
+      return (Array.isArray(begun) ? begun : []).map((id) => this.element(id)).join(this.say('list.and')) || '–';
+    }
+    if (type === 'erased' || type.startsWith('erasure-')) return this.coded('ground', ground);
     if (type.startsWith('deviation-')) return typeof ground === 'string' ? ground : '';
-    if (type.startsWith('clock-')) return GROUNDS.has(ground) ? this.say(`pause.${ground}`) : '–';
+    if (type.startsWith('clock-')) return this.coded('pause', ground);
     if (type === 'status') return this.report.status(stated?.status);
     if (type !== 'deadlines') return '';
     return ['promised', 'statutory']

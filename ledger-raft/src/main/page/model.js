@@ -34,29 +34,8 @@ export function elementsIn(files) {
   return elements;
 }
 
-const PLAIN = new Set([
-  'claimed',
-  'released',
-  'assigned',
-  'delegated',
-  'stood-in',
-  'defects-notice',
-  'incident',
-  'incident-resolved',
-  'status',
-  'deadlines',
-  'clock-paused',
-  'clock-resumed',
-  'clock-lapsed',
-  'clock-extended',
-  'clock-escalated',
-  'deviation-proposed',
-  'deviation-recorded',
-  'message-sent',
-  'message-received',
-  'message-delivered',
-  'message-returned',
-]);
+/** All else is told, also what this page does not know: it may be somebody's hand in the case. */
+const MACHINERY = new Set(['taken', 'moved', 'variable', 'entered', 'decision', 'job-failed']);
 
 /** Whether a transition concerns the case and not only the machinery. */
 export function isPlain({ type, element }, elements) {
@@ -64,5 +43,5 @@ export function isPlain({ type, element }, elements) {
   if (type === 'started') return kind === 'userTask';
   if (type === 'completed' || type === 'passed') return WORK.has(kind) || HAPPENS.has(kind);
   if (type === 'cancelled') return WORK.has(kind);
-  return PLAIN.has(type);
+  return !MACHINERY.has(type);
 }
