@@ -57,7 +57,8 @@ public interface Deadlines {
     void extend(Actor actor, String caseNumber);
 
     /**
-     * Cases in which a supervisor's departments have or had a task, in the {@linkplain Watch#order order} of the list.
+     * Cases of a supervisor's jurisdictions in which their departments have or had a task, in the {@linkplain
+     * Watch#order order} of the list.
      *
      * @throws EngineException.NotPermitted for all but supervisors
      */

@@ -99,7 +99,7 @@ public interface Inboxes {
         /** Not overdue, but its case's clock says that it soon will be. */
         AT_RISK,
         IN_TIME,
-        /** Its case's clock stands still. */
+        /** Its case's clock stands still, and it was not overdue before. */
         PAUSED,
         /** A process operator has suspended it: nobody can work on it. */
         SUSPENDED

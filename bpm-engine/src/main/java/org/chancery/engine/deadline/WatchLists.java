@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Deadlines;
 import org.chancery.engine.Deadlines.Page;
@@ -13,10 +12,11 @@ import org.chancery.engine.Deadlines.Watch;
 import org.chancery.engine.Deadlines.Watched;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.casefile.Seat;
 import org.chancery.engine.casefile.Sql;
-import org.chancery.engine.identity.Duty;
+import org.chancery.engine.task.Standing;
 
-/** A supervisor's lists. A case whose clock is paused is in neither list of open cases. */
+/** A supervisor's lists, of their own seat. A paused case is not about to be late; one that was late stays so. */
 record WatchLists(Connection connection, Standings standings) {
 
     private static final String RUNNING = "c.ENDED_AT_ is null and c.PAUSED_AT_ is null";
@@ -24,8 +24,8 @@ record WatchLists(Connection connection, Standings standings) {
     private record Found(String number, Instant since) {}
 
     Page of(Actor supervisor, Watch watch, int offset, int limit) {
-        Set<String> departments = Duty.departments(supervisor);
-        List<Found> found = departments.isEmpty() ? List.of() : find(watch, departments);
+        Seat seat = Standing.of(supervisor).own();
+        List<Found> found = seat.groups().isEmpty() ? List.of() : find(watch, seat);
         return new Page(
                 found.stream()
                         .skip(Math.max(0, offset))
@@ -40,32 +40,27 @@ record WatchLists(Connection connection, Standings standings) {
         return new Watched(file.summary(), standings.of(supervisor, file).orElseThrow(), found.since());
     }
 
-    private List<Found> find(Watch watch, Set<String> departments) {
+    private List<Found> find(Watch watch, Seat seat) {
         Instant now = standings.now();
         return switch (watch) {
             case AT_RISK ->
-                find(
-                        "PROMISED_AT_",
-                        "",
-                        RUNNING + " and c.PROMISED_AT_ >= ? and c.AT_RISK_AT_ <= ?",
-                        departments,
-                        now,
-                        now);
-            case LATE -> find("PROMISED_AT_", "", RUNNING + " and c.PROMISED_AT_ < ?", departments, now);
-            case CLOSED_LATE -> find("CLOSED_LATE_AT_", " desc", "c.CLOSED_LATE_AT_ >= 0", departments);
+                find("PROMISED_AT_", "", RUNNING + " and c.PROMISED_AT_ >= ? and c.AT_RISK_AT_ <= ?", seat, now, now);
+            case LATE -> find("PROMISED_AT_", "", "c.ENDED_AT_ is null and c.PROMISED_AT_ < ?", seat, now);
+            case CLOSED_LATE -> find("CLOSED_LATE_AT_", " desc", "c.CLOSED_LATE_AT_ >= 0", seat);
         };
     }
 
-    private List<Found> find(String since, String direction, String condition, Set<String> groups, Instant... times) {
+    private List<Found> find(String since, String direction, String condition, Seat seat, Instant... times) {
         List<Object> values = new ArrayList<>(List.of(times));
-        values.addAll(groups);
+        String covered = seat.covers("c", values);
+        values.addAll(seat.groups());
         values.add(Deadlines.MOST);
         return Sql.ask(
                 connection,
-                "select c.NUMBER_, c." + since + " from CH_CASE c where " + condition
+                "select c.NUMBER_, c." + since + " from CH_CASE c where " + condition + " and " + covered
                         + " and exists (select 1 from ACT_HI_IDENTITYLINK l where l.ROOT_PROC_INST_ID_ = c.ROOT_ID_"
                         + " and l.TYPE_ = 'candidate' and l.GROUP_ID_ in ("
-                        + String.join(", ", Collections.nCopies(groups.size(), "?")) + "))"
+                        + String.join(", ", Collections.nCopies(seat.groups().size(), "?")) + "))"
                         + " order by c." + since + direction + ", c.STARTED_AT_, c.NUMBER_ fetch first ? rows only",
                 row -> new Found(row.getString(1), Instant.ofEpochMilli(row.getLong(2))),
                 values.toArray());

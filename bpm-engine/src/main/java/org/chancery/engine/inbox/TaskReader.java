@@ -81,6 +81,11 @@ final class TaskReader {
         Optional<Instant> own =
                 Optional.ofNullable(row.getTimestamp("DUE_DATE_")).map(Timestamp::toInstant);
         Optional<Instant> promised = Sql.instant(row, "PROMISED_AT_");
+        Optional<Instant> due = own.or(() -> promised);
+        // What was overdue before its clock was paused stays so.
+        boolean paused = Sql.instant(row, "PAUSED_AT_")
+                .filter(since -> due.filter(since::isAfter).isEmpty())
+                .isPresent();
         String element = shared(row, "TASK_DEF_KEY_");
         return new Found(
                 new Tasks.Task(
@@ -100,11 +105,7 @@ final class TaskReader {
                 text(row, "DEFINITION_ID_"),
                 Optional.ofNullable(row.getString("APPLICANT_")),
                 Optional.ofNullable(row.getString("JURISDICTION_")),
-                new Times(
-                        own.or(() -> promised),
-                        Sql.instant(row, "AT_RISK_AT_"),
-                        Sql.instant(row, "PAUSED_AT_").isPresent(),
-                        row.getInt("SUSPENSION_STATE_") == SUSPENDED));
+                new Times(due, Sql.instant(row, "AT_RISK_AT_"), paused, row.getInt("SUSPENSION_STATE_") == SUSPENDED));
     }
 
     private static String text(ResultSet row, String column) throws SQLException {

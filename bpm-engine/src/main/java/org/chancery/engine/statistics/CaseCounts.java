@@ -21,6 +21,7 @@ record CaseCounts(Connection connection, Reach reach) {
                 count(case when STANDING_ = 'at risk' then 1 end), count(case when STANDING_ = 'late' then 1 end),
                 count(case when STANDING_ = 'paused' then 1 end), count(case when STANDING_ = 'none' then 1 end)
             from (select SERVICE_, case
+                    when PROMISED_AT_ < PAUSED_AT_ then 'late'
                     when PAUSED_AT_ is not null then 'paused'
                     when PROMISED_AT_ is null then 'none'
                     when PROMISED_AT_ < ? then 'late'

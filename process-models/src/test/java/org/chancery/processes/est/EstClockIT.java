@@ -27,11 +27,16 @@ import org.chancery.engine.Deadlines.State;
 import org.chancery.engine.Deadlines.Waiting;
 import org.chancery.engine.Deadlines.Waiting.Reason;
 import org.chancery.engine.Deadlines.Watch;
+import org.chancery.engine.Duties;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineNode;
+import org.chancery.engine.Inboxes;
 import org.chancery.engine.Limits.Ground;
+import org.chancery.engine.Statistics;
 import org.chancery.engine.Tasks.Task;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Judge;
@@ -48,8 +53,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** The clock of P01 on a real node. Time only goes forward, so the tests follow each other through March 2026. */
+/** The clock of P01 on a real node. Time only goes forward, so the tests follow each other from March 2026 on. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EstClockIT {
 
@@ -245,6 +251,71 @@ class EstClockIT {
         assertThat(told(paused, "clock-escalated")).isZero();
         assertThat(standing(paused).state()).isEqualTo(State.ON_TIME);
         dated(paused, "03-31 18:00", "04-02 18:00");
+    }
+
+    @Test
+    @Order(7)
+    void aPauseDoesNotHideThatACaseIsLate() {
+        String number = file("04-07 09:00");
+        CLOCK.move(at("04-09 10:00"));
+        long late = countedLate();
+        PATIENT.act(() -> deadlines().pause(LI, number, Ground.HEARING));
+        assertThat(standing(number).state()).isEqualTo(State.PAUSED);
+        assertThat(listed(Watch.LATE)).contains(number);
+        assertThat(countedLate()).isEqualTo(late);
+        Set<String> task = Set.of(task(LI, number).id());
+        assertThat(engine.workplace().inboxes().rows(LI, task))
+                .extracting(Inboxes.Row::urgency)
+                .containsExactly(Inboxes.Urgency.OVERDUE);
+    }
+
+    @Test
+    @Order(8)
+    void aSupervisorOfAnotherDistrictHasNoneOfTheseCasesInTheirLists() {
+        String number = file("04-13 09:00");
+        CLOCK.move(at("04-15 10:00"));
+        Actor near = headOf("6501");
+        Actor far = headOf("3101");
+        refused("not-found", () -> deadlines().standing(far, number));
+        for (Watch watch : Watch.values()) {
+            assertThat(deadlines().list(far, watch, 0, 25).total()).isZero();
+        }
+        assertThat(deadlines().list(near, Watch.LATE, 0, 25).cases())
+                .extracting(one -> one.summary().number())
+                .contains(number);
+    }
+
+    @Test
+    @Order(9)
+    void aClockThatCannotBeReadKeepsNoOtherFromBeingEscalated() throws InterruptedException {
+        String broken = file("04-16 09:00");
+        String late = file("04-16 09:00");
+        Transactions transactions = new Transactions(
+                (ProcessEngineConfigurationImpl) engine.processEngine().getProcessEngineConfiguration());
+        String damage = "update CH_CLOCK set LIMITS_ = 'none', NEXT_AT_ = 1 where CASE_NUMBER_ = ?";
+        PATIENT.act(() -> transactions.run(connection -> Sql.change(connection, damage, broken)));
+        CLOCK.move(at("04-17 18:01"));
+        until(() -> standing(late).escalated().containsKey(Limit.PROMISED));
+    }
+
+    private static long countedLate() {
+        return engine.workplace().statistics().open(HEAD).stream()
+                .mapToLong(Statistics.Open::late)
+                .sum();
+    }
+
+    private static Actor headOf(String district) {
+        Actor administrator = of("p-admin", "office", Role.ADMINISTRATOR);
+        Actor head = of("p-head-" + district, "amr", Role.SUPERVISOR);
+        String code = "amr-" + district;
+        Duties.Department department = new Duties.Department(code, "amr", "District", Set.of(district));
+        Duties.Position position = new Duties.Position(code, code, "Head", Set.of("amr"), Set.of());
+        Duties duties = engine.workplace().duties();
+        PATIENT.act(() -> duties.enrol(List.of(head)));
+        PATIENT.act(() -> duties.saveDepartment(administrator, department));
+        PATIENT.act(() -> duties.savePosition(administrator, position));
+        PATIENT.act(() -> duties.place(administrator, head.personId(), code, true));
+        return head;
     }
 
     /** The case, its task and its two timers have these dates. */

@@ -17,6 +17,9 @@ public record ClockWords(Texts texts, OfficeTime time, Locale locale) {
 
     /** In two or three words; it stands beside the colour. */
     public String state(Standing standing) {
+        if (standing.state() == State.PAUSED && standing.pastPromise()) {
+            return say("clock.state.paused-late");
+        }
         boolean law = standing.state() == State.LATE && standing.pastLaw();
         return say(law ? "clock.state.past-law" : "clock.state." + standing.state());
     }
