@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.chancery.console.FiledCase;
+import org.chancery.console.StillLedger;
 import org.chancery.console.access.Accounts;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
@@ -79,6 +80,7 @@ class PostgresNodeIT {
                 node.getBean(Accounts.class).byName("founder").orElseThrow().actor();
         new Insistence(PATIENCE)
                 .on(() -> engine.cases().start(founder, "est", FiledCase.application(COMPANY), COMPANY));
+        StillLedger.awaitStaff(engine, node.getBean(Accounts.class));
         awaitRest(engine);
     }
 

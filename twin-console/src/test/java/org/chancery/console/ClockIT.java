@@ -69,7 +69,13 @@ class ClockIT {
             assertThat(founder.locator(".trail")).containsText("The clock was paused for an inspection or test");
             gallery.look(founder, "clock-paused", "en");
 
+            office.leave(); // no session lasts for two days
             CLOCK.set(Instant.parse("2026-11-26T02:00:00Z"));
+            founder = office.person("founder", "en", ColorScheme.LIGHT, 1280, 800);
+            founder.navigate("case/" + number);
+            founder.locator(".clock summary").click();
+            head = office.person("supervisor");
+            opensTheClock(office, head, number);
             button(head, "恢复计时").press("Enter");
             assertThat(head.locator(".clock-result")).containsText("法定期限现为2026年11月30日 星期一 18:00");
             button(head, "延长法定期限").press("Enter");
@@ -112,7 +118,7 @@ class ClockIT {
         gallery.look(head, "deadlines", "zh-CN");
     }
 
-    private void pausesAtTheTask(Office office, Page head, String number) {
+    private static void opensTheClock(Office office, Page head, String number) {
         String task = office.part(Engine.class)
                 .tasks()
                 .inbox(FiledCase.actor(office, "supervisor"), number)
@@ -120,6 +126,10 @@ class ClockIT {
                 .id();
         head.navigate("inbox?task=" + task);
         head.locator(".clock summary").press("Enter");
+    }
+
+    private void pausesAtTheTask(Office office, Page head, String number) {
+        opensTheClock(office, head, number);
         button(head, "暂停计时").press("Enter");
         assertThat(head.locator(".clock-result")).containsText("请从所列事由中选择");
         head.getByLabel("暂停事由").selectOption("INSPECTION");

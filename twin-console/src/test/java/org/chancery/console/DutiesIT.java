@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Duties;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.trial.Insistence;
@@ -90,12 +89,8 @@ class DutiesIT {
         return FiledCase.actor(office, name);
     }
 
-    /** Once the accounts are enrolled, which nobody asks for. */
     private static Page enter(String name, String language) {
-        Page page = office.person(name, language, ColorScheme.LIGHT, 1280, 800);
-        Duties duties = engine.workplace().duties();
-        page.waitForCondition(() -> !duties.chart(actor("admin")).members().isEmpty());
-        return page;
+        return office.person(name, language, ColorScheme.LIGHT, 1280, 800);
     }
 
     private static List<Tasks.Task> survey() {
@@ -170,8 +165,7 @@ class DutiesIT {
         deputy.locator(".handover summary").click();
         deputy.locator("chancery-form form").waitFor();
         gallery.look(deputy, "task-deputy", "en");
-        new FormJs(deputy).send();
-        deputy.locator(".notice-done").waitFor();
+        new FormJs(deputy).sendUntil(deputy.locator(".notice-done"));
         deputy.navigate("case/" + task.caseNumber());
         assertThat(deputy.locator(".trail")).containsText("assigned to Wang Min");
         assertThat(deputy.locator(".trail > ol > li:has-text('acted as a deputy for Wang Min')"))
@@ -185,11 +179,11 @@ class DutiesIT {
     @Test
     void whoeverDidOneStepIsRefusedTheOtherAndDelegatesIt() {
         List<Tasks.Task> both = survey();
-        both.forEach(task -> engine.tasks().claim(actor("registrar"), task.id()));
+        both.forEach(task -> PATIENT.act(() -> engine.tasks().claim(actor("registrar"), task.id())));
         Page page = enter("registrar", "zh-CN");
         page.navigate("inbox?task=" + both.getLast().id());
         page.locator("chancery-form form").waitFor();
-        engine.tasks().complete(actor("registrar"), both.getFirst().id(), Map.of());
+        PATIENT.complete(engine.tasks(), actor("registrar"), both.getFirst().id(), Map.of());
         new FormJs(page).send();
         assertThat(page.locator(".task-panel .notice-problem")).containsText("此环节须由另一人办理");
 

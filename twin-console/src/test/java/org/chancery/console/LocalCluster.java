@@ -73,6 +73,7 @@ final class LocalCluster implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-D" + StillLedger.LOGINS_WAIT,
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName()));

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.chancery.Application;
+import org.chancery.console.access.Accounts;
 import org.chancery.engine.Availability;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Shards;
@@ -44,7 +45,12 @@ final class Office implements AutoCloseable {
     }
 
     private Office(SpringApplication parts, Path data) {
-        this(parts.run("--server.port=0", "--spring.profiles.active=demo", "--chancery.data=" + data));
+        this(parts.run(
+                "--server.port=0",
+                "--spring.profiles.active=demo",
+                "--chancery.data=" + data,
+                "--" + StillLedger.LOGINS_WAIT));
+        awaitStaff();
     }
 
     private Office(ConfigurableApplicationContext application) {
@@ -92,6 +98,11 @@ final class Office implements AutoCloseable {
 
     <T> T part(Class<T> type) {
         return application.orElseThrow().getBean(type);
+    }
+
+    /** Waits until the accounts are enrolled as they are now. */
+    void awaitStaff() {
+        StillLedger.awaitStaff(part(Engine.class), part(Accounts.class));
     }
 
     /** Waits until a signed checkpoint covers all that is recorded: whoever asks for a receipt gets it then. */

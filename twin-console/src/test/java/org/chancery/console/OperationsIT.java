@@ -86,6 +86,7 @@ class OperationsIT {
                 "--server.port=0",
                 "--spring.profiles.active=demo",
                 "--chancery.data=" + data,
+                "--" + StillLedger.LOGINS_WAIT,
                 "--logging.config=" + logging,
                 "--logging.file.name=" + logs.resolve("node.log"),
                 "--logging.structured.format.console=ecs",
@@ -93,6 +94,7 @@ class OperationsIT {
                 "--logging.level.org.chancery.trace=info");
         address = "http://127.0.0.1:"
                 + ((WebServerApplicationContext) application).getWebServer().getPort();
+        StillLedger.awaitStaff(application.getBean(Engine.class), application.getBean(Accounts.class));
     }
 
     /** The test before may have taken the quorum away. */

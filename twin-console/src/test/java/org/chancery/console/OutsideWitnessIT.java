@@ -182,7 +182,11 @@ class OutsideWitnessIT {
 
     @Test
     void modelsAreServedToAnybodyByTheHashThatRecordsName() throws Exception {
-        String model = office.part(Engine.class).models().versions().getFirst().sha256();
+        String model = office.part(Engine.class).models().versions().stream()
+                .filter(version -> version.key().equals("est"))
+                .findFirst()
+                .orElseThrow()
+                .sha256();
         HttpResponse<byte[]> answer = get("models/" + model);
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(new String(answer.body(), StandardCharsets.UTF_8)).contains("<bpmn:process id=\"est\"");

@@ -42,6 +42,7 @@ class TroubleIT {
                 Set.of(Role.CLERK),
                 Set.of("amr"),
                 true)));
+        office.awaitStaff();
     }
 
     @AfterAll
@@ -68,12 +69,13 @@ class TroubleIT {
         open(registrar, COMPANY + "一");
         P01BrowserIT.claim(registrar);
         FormJs form = new FormJs(registrar);
-        form.tick("准予登记").text("registrarNote", "材料齐全");
         Quorum quorum = office.part(Quorum.class);
         quorum.stop("voter-2");
         quorum.stop("voter-3");
         try {
             assertThat(registrar.locator(".status-chip")).hasText("暂停记录");
+            // Only now: a draft that was on its way as the quorum went would be in doubt, and one saved has the text.
+            form.tick("准予登记").text("registrarNote", "材料齐全");
             form.send();
             Locator told = registrar.locator(".form-panel .notice-problem");
             assertThat(told).containsText("账本暂时无法写入");

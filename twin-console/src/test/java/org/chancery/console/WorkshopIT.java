@@ -97,7 +97,9 @@ class WorkshopIT {
         page.locator(".act .primary").click();
     }
 
-    private void lookInEnglish(String name, String shown) {
+    /** @param route the browser's address follows what is shown a moment later */
+    private void lookInEnglish(String route, String name, String shown) {
+        page.waitForURL(url -> url.startsWith(office.address() + route));
         english.navigate(page.url());
         english.locator(shown).first().waitFor();
         gallery.look(english, name, "en");
@@ -117,7 +119,7 @@ class WorkshopIT {
                 .toList();
         page.navigate("incidents");
         assertThat(page.locator(".stuck-count")).hasText("3");
-        lookInEnglish("incidents", ".stuck-count");
+        lookInEnglish("incidents", "incidents", ".stuck-count");
 
         page.getByText("打印执照").click();
         page.locator("#cause-note").fill("份数填成了文字，正在逐件更正。");
@@ -139,7 +141,7 @@ class WorkshopIT {
         assertThat(page.locator("progress")).hasAttribute("value", "3");
         assertThat(page.locator(".rows tbody tr")).hasCount(1);
         assertThat(page.locator(".rows tbody tr")).containsText(numbers.getLast());
-        lookInEnglish("batch", ".rows tbody tr");
+        lookInEnglish("batches?", "batch", ".rows tbody tr");
         page.locator(".back").click();
         assertThat(page.locator(".rows .batch-progress").first()).containsText("已完成 3 项，共 3 项");
     }
@@ -167,11 +169,11 @@ class WorkshopIT {
         deployWithTheRegistrarsTaskRenamed();
         page.navigate("versions");
         page.locator("[data-service=est]").waitFor();
-        lookInEnglish("versions", "[data-service=est]");
+        lookInEnglish("versions", "versions", "[data-service=est]");
         page.locator("[data-service=est] a").click();
         assertThat(page.locator(".blocks")).containsText("登记审核");
         assertThat(button("预览：试运行")).hasCount(0);
-        lookInEnglish("migration-blocked", ".blocks");
+        lookInEnglish("versions/migration?", "migration-blocked", ".blocks");
         page.locator("#map-register").selectOption("examine");
         button("预览：试运行").click();
         assertThat(page.locator(".dry-count")).hasText("1");
