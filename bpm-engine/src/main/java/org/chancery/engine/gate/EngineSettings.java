@@ -90,6 +90,9 @@ public final class EngineSettings {
         EngineClock(Clock clock) {
             this.clock = clock;
             this.system = clock.getClass() == Clock.systemUTC().getClass();
+            if (system) { // Operaton has one clock in a JVM, and it stands where an earlier engine has left it
+                ClockUtil.reset();
+            }
         }
 
         @Override

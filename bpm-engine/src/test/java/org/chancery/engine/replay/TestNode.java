@@ -65,7 +65,7 @@ public final class TestNode implements AutoCloseable {
         this(ledger, database, moreTables, late, steps, Clock.systemUTC());
     }
 
-    /** @param clock other than the system's, it stays the clock of every engine in this JVM until ClockUtil is reset */
+    /** @param clock other than the system's, it holds for all engines in this JVM until one with the system's begins */
     public TestNode(Ledger ledger, HikariDataSource database, Clock clock) throws Exception {
         this(ledger, database, List.of(), Duration.ofSeconds(1), GateSteps.NONE, clock);
     }

@@ -75,6 +75,12 @@ class TransitionOrderTest {
     }
 
     @Test
+    void anEngineOnTheMachinesTimeDoesNotGoOnWithThatOfAnEarlierOne() throws Exception {
+        new TestNode(new InMemoryLedger(), TestNode.emptyDatabase()).close();
+        assertThat(ClockUtil.getCurrentTime()).isCloseTo(new Date(), 60_000);
+    }
+
+    @Test
     void valuesStandWhereTheyWereSet() throws Exception {
         JsonNode transitions = run(
                 execution -> {
