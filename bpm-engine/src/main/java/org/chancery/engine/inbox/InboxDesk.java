@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Duties;
@@ -61,15 +62,11 @@ public final class InboxDesk implements Inboxes {
     /** For the leader's rounds: reads ahead for a second at most, so that no clerk has to wait for it. */
     public void prepare() {
         long end = System.nanoTime() + PREPARING_NANOS;
-        while (open.prepare()) {
-            if (System.nanoTime() - end > 0) {
-                return;
-            }
-        }
-        open.current(Piles::all).stream()
+        BooleanSupplier inTime = () -> System.nanoTime() - end < 0;
+        open.prepare(inTime).stream()
                 .flatMap(pile -> pile.tasks().stream())
                 .filter(task -> task.marks == null)
-                .takeWhile(task -> System.nanoTime() - end < 0)
+                .takeWhile(task -> inTime.getAsBoolean())
                 .forEach(marks::of);
     }
 

@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.gate.Gate;
 import org.chancery.engine.gate.HeldLeaves;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.inbox.Piles.Pile;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -23,8 +26,8 @@ final class OpenTasks {
 
     private static final int AT_ONCE = 512;
 
-    /** Beyond so many records it is quicker to read all tasks again. */
-    private static final long FAR_BEHIND = 100_000;
+    /** Beyond so many records, and two for each task, it is quicker to read all tasks again. */
+    private static final long FAR_BEHIND = 10_000;
 
     private final Transactions transactions;
     private final Ledger ledger;
@@ -57,7 +60,7 @@ final class OpenTasks {
         try {
             // Of those who waited here together, the first has read for all.
             if (seen.below() < wanted || doubted.get() || readUpTo.isPresent()) {
-                follow();
+                follow(Long.MAX_VALUE);
             }
             while (readUpTo.isPresent()) {
                 readOn();
@@ -69,49 +72,63 @@ final class OpenTasks {
     }
 
     /**
-     * Does a little of what the next one who asks would have to wait for.
+     * Does in small steps what the next one who asks would have to wait for. Never waits for somebody who is at it: their
+     * first reading may take a minute.
      *
-     * @return whether more is left
+     * @param inTime whether another step may be begun
+     * @return all tasks; none if it did not get through
      */
-    boolean prepare() {
-        following.lock();
+    List<Pile> prepare(BooleanSupplier inTime) {
+        if (!following.tryLock()) {
+            return List.of();
+        }
         try {
-            follow();
-            if (readUpTo.isPresent()) {
-                readOn();
+            boolean through = step();
+            while (!through && inTime.getAsBoolean()) {
+                through = step();
             }
-            return readUpTo.isPresent();
+            return through ? piles.all() : List.of();
         } finally {
             following.unlock();
         }
     }
 
-    /** What is held is noted before any row is read: a change in between is read again the next time. */
-    private void follow() {
-        boolean anew = doubted.getAndSet(false);
-        HeldLeaves now = gate.map(gated -> gated.held().copy()).orElse(seen);
-        boolean wentBack = now.below() < seen.below();
-        if (anew || gate.isEmpty() || wentBack || now.below() - seen.below() > FAR_BEHIND) {
-            piles.clear();
-            readUpTo = Optional.of("");
-        } else {
-            readAgain(now);
+    private boolean step() {
+        boolean followed = follow(AT_ONCE);
+        if (followed && readUpTo.isPresent()) {
+            readOn();
         }
-        seen = now;
+        return followed && readUpTo.isEmpty();
     }
 
-    private void readAgain(HeldLeaves now) {
-        Touched touched = new Touched();
-        boolean any = false;
-        for (long index = seen.below(); index < now.top(); index++) {
-            if (now.has(index) && !seen.has(index)) {
-                open(ledger.leaf(index)).ifPresent(touched::add);
-                any = true;
-            }
+    /**
+     * What is held is noted before any row is read: a change in between is read again the next time.
+     *
+     * @param most how many records it may open
+     * @return whether those were all
+     */
+    private boolean follow(long most) {
+        boolean anew = doubted.getAndSet(false);
+        HeldLeaves now = gate.map(gated -> gated.held().copy()).orElse(seen);
+        long behind = now.below() - seen.below();
+        if (anew || gate.isEmpty() || behind < 0 || behind > FAR_BEHIND + 2L * piles.size()) {
+            piles.clear();
+            readUpTo = Optional.of("");
+            seen = now;
+            return true;
         }
-        if (any) {
+        List<Long> since = LongStream.range(seen.below(), now.top())
+                .filter(index -> now.has(index) && !seen.has(index))
+                .limit(most)
+                .boxed()
+                .toList();
+        if (!since.isEmpty()) {
+            Touched touched = new Touched();
+            since.forEach(index -> open(ledger.leaf(index)).ifPresent(touched::add));
             transactions.run(connection -> read(connection, List.copyOf(touched.taskIds(connection, piles))));
+            since.forEach(seen::add);
         }
+        return since.size() < most;
     }
 
     private Optional<PrivatePart> open(Leaf leaf) {

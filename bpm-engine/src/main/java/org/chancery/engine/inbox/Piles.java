@@ -93,6 +93,10 @@ final class Piles {
         List.of(byKind, byTask, byCase).forEach(Map::clear);
     }
 
+    synchronized int size() {
+        return byTask.size();
+    }
+
     synchronized List<Pile> all() {
         return byKind.values().stream().map(Heap::pile).toList();
     }
