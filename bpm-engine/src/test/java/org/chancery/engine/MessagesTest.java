@@ -35,6 +35,18 @@ class MessagesTest {
         }
     }
 
+    /** The later of two lines would count, and nobody would see the earlier one. */
+    @Test
+    void noCodeHasTwoTexts() throws IOException {
+        for (String language : Set.of("en", "zh_CN")) {
+            Path file = Path.of("src/main/resources/org/chancery/engine/messages_" + language + ".properties");
+            assertThat(Files.readAllLines(file))
+                    .filteredOn(line -> line.matches("[\\w.-]+=.*"))
+                    .map(line -> line.substring(0, line.indexOf('=')))
+                    .doesNotHaveDuplicates();
+        }
+    }
+
     private static Set<String> codes() throws IOException {
         Set<String> codes = new TreeSet<>(Set.of(
                 "work-failed",

@@ -12,6 +12,7 @@ import static org.chancery.engine.casework.Workbench.STRANGER;
 import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
 import static org.chancery.engine.casework.Workbench.person;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -208,6 +209,36 @@ class PapersTest {
 
         erase("plans");
         assertThat(draft(applicant)).isEmpty();
+    }
+
+    /** The ledger keeps the draft's ciphertext when the task has ended, and they may be erased then. */
+    @Test
+    void aDraftIsSealedAlsoForWhomItsListBringsIntoTheCase() throws Exception {
+        engine.tasks().complete(AMR_LI, task, Map.of("verdict", "supplement"));
+        task = task(applicant);
+        List<String> before = persons();
+        Map<String, Object> form = Map.of("plans", "改做酸奶", "holders", List.of(Map.of("name", "新来的股东")));
+        papers.saveDraft(applicant, task, form);
+        byte[] row;
+        try (Connection connection = TrialDatabase.connect(node.where())) {
+            String sql = "select SEALED_ from CH_DRAFT where TASK_ID_ = ?";
+            row = Sql.ask(connection, sql, found -> found.getBytes(1), task).getFirst();
+        }
+
+        engine.tasks().complete(applicant, task, form);
+
+        byte[] holders = new ObjectMapper().readTree(row).path("holders").binaryValue();
+        String sealedFor = new String(holders, StandardCharsets.ISO_8859_1); // it begins with their ids
+        assertThat(persons())
+                .filteredOn(person -> !before.contains(person))
+                .hasSize(1)
+                .allMatch(sealedFor::contains);
+    }
+
+    private List<String> persons() {
+        return engine.erasures().persons(OFFICER, number).stream()
+                .map(Erasures.Person::id)
+                .toList();
     }
 
     @Test

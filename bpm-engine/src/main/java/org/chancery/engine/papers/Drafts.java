@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +61,7 @@ record Drafts(Folders folders, Tasks tasks, DeployedFiles files) {
         Map<String, byte[]> sealed = new TreeMap<>();
         Map<String, Object> taken = new TreeMap<>();
         folders.transactions()
-                .run(connection -> subjects(connection, held(actor, taskId), values.keySet()))
+                .run(connection -> subjects(connection, held(actor, taskId), values))
                 .forEach((field, persons) -> folders.keyOf(persons).ifPresent(key -> {
                     taken.put(field, values.get(field));
                     sealed.put(field, key.seal(place(actor.personId(), taskId, field), json(values.get(field))));
@@ -88,22 +89,19 @@ record Drafts(Folders folders, Tasks tasks, DeployedFiles files) {
     }
 
     /** Whose keys seal each of these fields; without those that the form only shows, or whose person was erased. */
-    private Map<String, Set<String>> subjects(Connection connection, Tasks.Task task, Set<String> fields) {
+    private Map<String, Set<String>> subjects(Connection connection, Tasks.Task task, Map<String, Object> values) {
         CaseFile file = new CaseTable(connection)
                 .byNumber(task.caseNumber())
                 .orElseThrow(() -> new NotFound("case", task.caseNumber()));
         String form = files.process(task.definitionId()).taskForms().get(task.element());
         Map<String, Set<String>> subjects = new HashMap<>();
         for (FormField field : files.form(task.definitionId(), form).fields()) {
-            if (field.readOnly() || !fields.contains(field.key())) {
+            if (field.readOnly() || !values.containsKey(field.key())) {
                 continue;
             }
             Set<String> persons = new HashSet<>(Set.of(file.applicant()));
             if (field.isOfPersons()) {
-                new FieldTable(connection, folders.keys())
-                        .kept(file.number()).stream()
-                                .filter(kept -> FieldTable.field(kept.field()).equals(field.key()))
-                                .forEach(kept -> persons.add(kept.personId()));
+                persons.addAll(ofList(connection, file, field.key(), values.get(field.key())));
             } else if (field.personal()) {
                 String person = CasePersons.of(file).id(field.subject());
                 if (folders.keys().erased(person)) {
@@ -114,6 +112,20 @@ record Drafts(Folders folders, Tasks tasks, DeployedFiles files) {
             subjects.put(field.key(), persons);
         }
         return subjects;
+    }
+
+    /** Whoever stands in a list, and the next places: those that the draft's entries get if they are new to the case. */
+    private Set<String> ofList(Connection connection, CaseFile file, String list, Object drafted) {
+        Set<Integer> places = new FieldTable(connection, folders.keys())
+                .places(file.number(), list)
+                .keySet();
+        int firstNew = places.isEmpty() ? 0 : Collections.max(places) + 1;
+        int entries = drafted instanceof List<?> rows ? Math.min(rows.size(), FormInput.MAX_PERSONS) : 0;
+        Set<String> persons = new HashSet<>();
+        for (int place = 0; place < firstNew + entries; place++) {
+            persons.add(CasePersons.of(file).id(FieldTable.entry(list, place)));
+        }
+        return persons;
     }
 
     private Optional<Draft> kept(Connection connection, String person, String taskId) {

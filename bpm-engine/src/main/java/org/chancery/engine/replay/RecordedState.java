@@ -19,7 +19,7 @@ final class RecordedState {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final byte[] TYPE = ('"' + StateHash.RECORDED + '"').getBytes(StandardCharsets.US_ASCII);
-    private static final int PAGE = 200;
+    private static final int PAGE = 32; // each leaf may hold a megabyte of a document
     private static final long STANDING_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long LOOK_AGAIN_MILLIS = 50;
 

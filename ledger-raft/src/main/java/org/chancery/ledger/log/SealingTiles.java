@@ -19,7 +19,7 @@ import org.chancery.ledger.verify.Rfc6962;
 final class SealingTiles {
 
     /** A bundle of at most so many bytes is read at once. */
-    private static final long READ_AT_ONCE = 16 * 1024 * 1024L;
+    static final long READ_AT_ONCE = 16 * 1024 * 1024L;
 
     private final Disk disk;
     private final Path folder;

@@ -334,7 +334,11 @@ final class StoreState implements AutoCloseable {
         }
         PrivateBundle bundle = sealed.privateBundle(n);
         sealed.checkPrivateLength(n, bundle);
-        sealed.leaves(n * HashTree.WIDTH, (n + 1) * HashTree.WIDTH, tree);
+        // Private parts may be larger than memory.
+        int atOnce = bundle.fileBytes() <= SealingTiles.READ_AT_ONCE ? HashTree.WIDTH : 1;
+        for (long from = n * HashTree.WIDTH; from < (n + 1) * HashTree.WIDTH; from += atOnce) {
+            sealed.leaves(from, from + atOnce, tree);
+        }
         for (int i = 0; i < HashTree.WIDTH; i++) {
             ids.requireAt(bundle.parts().get(i).id(), bundle.firstLeaf() + i);
         }

@@ -36,7 +36,8 @@ import org.chancery.ledger.verify.ProofVerifier;
  */
 public final class BackupRestoring {
 
-    private static final int LEAVES_AT_ONCE = 256;
+    /** Few: each may hold a megabyte of a document. */
+    private static final int LEAVES_AT_ONCE = 32;
 
     /** They name witnesses whose keys are gone: a new node has new ones. */
     private static final Set<String> OF_WITNESSES = Set.of("witnesses.policy", "sealing.policy");

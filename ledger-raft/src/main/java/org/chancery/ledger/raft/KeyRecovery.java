@@ -22,7 +22,8 @@ import org.chancery.ledger.verify.Trust;
 /** Makes a lost {@code log.keys} again out of the log's own entries, see {@link LogKeys#rebuilt}. */
 public final class KeyRecovery {
 
-    private static final int STRIDE = 1_000;
+    /** Few: each leaf may hold a megabyte of a document. */
+    private static final int STRIDE = 32;
     private static final int MOST = 999;
 
     private final QuorumConfig config;
