@@ -25,11 +25,14 @@ import org.chancery.engine.Duties.Cover;
 import org.chancery.engine.Duties.Department;
 import org.chancery.engine.Duties.Member;
 import org.chancery.engine.Duties.Position;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.casefile.Transactions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /** Handing tasks over, the organisation, and deputies. */
@@ -202,6 +205,19 @@ class DutiesTest {
         duties.place(ADMIN, "p-leaving", "", false);
         office.refused("task.other-position", () -> office.tasks.claim(clerk, task));
         office.refused("", () -> duties.enrol(List.of(moved, FOUNDER))); // nothing new: no record
+    }
+
+    @Test
+    void whileTheFirstVersionIsInForceEnrolmentStopsShortOfTheGate() {
+        Transactions transactions = new Transactions(
+                (ProcessEngineConfigurationImpl) office.node.processEngine().getProcessEngineConfiguration());
+        office.refused(
+                "nodes.not-upgraded",
+                () -> transactions.run(connection -> {
+                    Sql.change(connection, "delete from CH_REGISTER where REGISTER_ = ?", "chancery.schema");
+                    duties.enrol(List.of(DutyOffice.staff("p-early", Set.of(Role.CLERK), "amr")));
+                    throw new IllegalStateException("only the gate would have refused it");
+                }));
     }
 
     @Test

@@ -1,9 +1,11 @@
 package org.chancery.engine.deadline;
 
+import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Deadlines.Powers;
@@ -11,16 +13,26 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.Limits;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.casefile.Seat;
 import org.chancery.engine.deadline.ClockTable.Kept;
-import org.chancery.engine.identity.Duty;
+import org.chancery.engine.task.Standing;
 
 /**
  * What speaks against somebody's act on a clock; nothing if they may. Screens offer what the engine allows, since both
  * ask here.
  *
+ * @param groups those in which their position lets them work on this case
  * @param applicant person id
  */
-record ClockRights(Actor actor, String applicant, Optional<Kept> kept, Instant now) {
+record ClockRights(Actor actor, Set<String> groups, String applicant, Optional<Kept> kept, Instant now) {
+
+    static ClockRights of(Connection connection, Actor actor, CaseFile file, Optional<Kept> kept, Instant now) {
+        Seat seat = Standing.of(actor).own();
+        Set<String> groups = seat.covers(file, new CaseTable(connection)) ? seat.groups() : Set.of();
+        return new ClockRights(actor, groups, file.applicant(), kept, now);
+    }
 
     Powers powers() {
         List<Limits.Ground> grounds = kept.flatMap(Kept::course).stream()
@@ -62,7 +74,7 @@ record ClockRights(Actor actor, String applicant, Optional<Kept> kept, Instant n
         }
         String office = course().limits().office();
         boolean works = actor.is(Role.CLERK) || actor.is(Role.SUPERVISOR);
-        return works && Duty.departments(actor).contains(office)
+        return works && groups.contains(office)
                 ? unless(!actor.personId().equals(applicant), "clock.own-case")
                 : Optional.of(new NotPermitted("clock.other-office", Map.of("group", office)));
     }

@@ -69,7 +69,7 @@ public record DeadlineDesk(
                 () -> transactions.runInTurn(connection -> {
                     CaseFile file = seen(connection, actor, number);
                     CaseClock own = new CaseClock(connection, number, file.rootId(), clock.instant());
-                    against.apply(new ClockRights(actor, file.applicant(), own.kept(), own.now()))
+                    against.apply(ClockRights.of(connection, actor, file, own.kept(), own.now()))
                             .ifPresent(refusal -> {
                                 throw refusal;
                             });

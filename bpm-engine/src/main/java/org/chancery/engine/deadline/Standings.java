@@ -33,7 +33,8 @@ record Standings(Connection connection, Optional<Counting> counting, Instant now
                     course.filter(Course::extended).isPresent(),
                     dates.provisional(),
                     course.map(Course::escalated).orElse(Map.of()),
-                    new ClockRights(actor, file.applicant(), Optional.of(kept), now).powers());
+                    ClockRights.of(connection, actor, file, Optional.of(kept), now)
+                            .powers());
         });
     }
 
