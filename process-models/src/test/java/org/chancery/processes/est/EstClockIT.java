@@ -255,6 +255,38 @@ class EstClockIT {
 
     @Test
     @Order(7)
+    void aPositionConfinesTheListsAndTheActsOnAClock() {
+        String number = file("04-01 09:00"); // in 650102
+        CLOCK.move(at("04-02 18:01"));
+        Actor admin = of("p-admin", "city", Role.ADMINISTRATOR);
+        // As an operator they see every case, which gives no say in any.
+        Actor chief = new Actor("p-chief", "amr", Set.of(Role.SUPERVISOR, Role.PROCESS_OPERATOR), Set.of("amr"));
+        Duties duties = engine.workplace().duties();
+        PATIENT.act(() -> duties.enrol(List.of(chief)));
+        PATIENT.act(() -> duties.saveDepartment(admin, new Duties.Department("all", "amr", "All", Set.of())));
+        for (String code : List.of("6501", "6531")) {
+            Duties.Position position = new Duties.Position("in-" + code, "all", code, Set.of("amr"), Set.of(code));
+            PATIENT.act(() -> duties.savePosition(admin, position));
+        }
+
+        Map.of("in-6531", true, "in-6501", false).forEach((position, onDuty) -> {
+            PATIENT.act(() -> duties.place(admin, "p-chief", position, onDuty));
+            assertThat(List.of(
+                            deadlines().list(chief, Watch.LATE, 0, 25).total(),
+                            deadlines().standing(chief, number).orElseThrow().powers()))
+                    .containsExactly(0, new Deadlines.Powers(List.of(), false, false));
+            refused("clock.other-office", () -> deadlines().extend(chief, number));
+        });
+
+        PATIENT.act(() -> duties.place(admin, "p-chief", "in-6501", true));
+        assertThat(deadlines().list(chief, Watch.LATE, 0, 25).cases())
+                .extracting(one -> one.summary().number())
+                .contains(number);
+        PATIENT.act(() -> deadlines().extend(chief, number));
+    }
+
+    @Test
+    @Order(8)
     void aPauseDoesNotHideThatACaseIsLate() {
         String number = file("04-07 09:00");
         CLOCK.move(at("04-09 10:00"));
@@ -270,7 +302,7 @@ class EstClockIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void aSupervisorOfAnotherDistrictHasNoneOfTheseCasesInTheirLists() {
         String number = file("04-13 09:00");
         CLOCK.move(at("04-15 10:00"));
@@ -286,7 +318,7 @@ class EstClockIT {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void aClockThatCannotBeReadKeepsNoOtherFromBeingEscalated() throws InterruptedException {
         String broken = file("04-16 09:00");
         String late = file("04-16 09:00");
