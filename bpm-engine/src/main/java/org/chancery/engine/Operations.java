@@ -65,7 +65,8 @@ public interface Operations {
      * Cancels, adds or moves tokens. Witnesses name this a deviation, which two persons have to record.
      *
      * @throws EngineException.AlreadyDone if the case stands elsewhere by now
-     * @throws EngineException.NotPermitted if it would pass a task, a decision or a deadline, or end the case
+     * @throws EngineException.NotPermitted if it would pass a task, a decision or a deadline, carry out a decision
+     *     again, or end the case
      */
     @Changes
     void modify(Actor actor, String caseNumber, Move move, Ground ground);
@@ -177,7 +178,7 @@ public interface Operations {
     enum Lock {
         RESERVED,
         PERSONAL,
-        /** An official enters it, or has completed a task that showed it. */
+        /** An official enters it, or has completed a task that showed it; or forms show it and none takes it in. */
         DECIDED,
         /** A condition, a decision, a timer or an assignment reads it. */
         STEERS,

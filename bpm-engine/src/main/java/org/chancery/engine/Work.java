@@ -46,6 +46,7 @@ public interface Work {
          * Starts the case's legal clock now; one that it had is closed. From then on the variables {@link
          * Limits#PROMISED_DUE} and {@link Limits#STATUTORY_DUE} hold its dates, and tasks and timers of the case's own
          * process whose date is just one of them move with it. The service must bring a {@link Counting}.
+         * An operator can have work run again: if that is to gain no time, look first whether the variables are set.
          *
          * @return whether the dates rest on a calendar that is still to be confirmed
          */

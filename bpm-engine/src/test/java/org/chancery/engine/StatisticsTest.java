@@ -147,6 +147,18 @@ class StatisticsTest {
     }
 
     @Test
+    void aCaseWhoseEarlierClockWasClosedLateIsLate() {
+        String number = file("permit", WEST);
+        set(number, "CLOSED_LATE_AT_");
+        complete(AMR_LI, number);
+        complete(TAX_ZHAO, number);
+
+        assertThat(figures.closed(ANALYST, period()))
+                .extracting(Closed::inTime, Closed::late, Closed::withoutLimit)
+                .containsExactly(tuple(0L, 1L, 0L));
+    }
+
+    @Test
     void openCasesStandByTheClockAndASupervisorHasThoseOfTheirDepartment() {
         String late = file("permit", WEST);
         String paused = file("permit", EAST);

@@ -14,8 +14,9 @@ import org.chancery.engine.model.Outline.Step;
  *
  * @param tokens where the case stands, one for each token
  * @param visited elements that it has entered
+ * @param completed those that it has completed
  */
-record MoveRules(Ways ways, List<String> tokens, Set<String> visited) {
+record MoveRules(Ways ways, List<String> tokens, Set<String> visited, Set<String> completed) {
 
     /** Where the case went from its start, or would have gone. */
     List<String> first() {
@@ -31,6 +32,7 @@ record MoveRules(Ways ways, List<String> tokens, Set<String> visited) {
         return ways.steps().stream()
                 .map(Step::id)
                 .filter(id -> mayBegin(id, tokens))
+                .filter(id -> carriedOut(List.of(id)).findAny().isEmpty())
                 .toList();
     }
 
@@ -47,6 +49,7 @@ record MoveRules(Ways ways, List<String> tokens, Set<String> visited) {
             throw new NotPermitted("operation.would-end", Map.of());
         }
         refuse("operation.out-of-reach", begin.stream().filter(id -> !mayBegin(id, gone)));
+        refuse("operation.carried-out", carriedOut(begin));
         Set<String> still = ways.forward(after);
         refuse("operation.passes-duty", ways.owed(tokens).stream().filter(id -> !still.contains(id)));
         Set<String> anew = ways.forward(begin);
@@ -62,6 +65,16 @@ record MoveRules(Ways ways, List<String> tokens, Set<String> visited) {
                 "operation.strands",
                 ways.forward(staying).stream()
                         .filter(join -> ways.isJoin(join) && leading(gone, join) > 0 && !anew.contains(join)));
+    }
+
+    /** Work that has carried out a person's decision, and would be done again: a licence is issued, a sum is paid. */
+    private Stream<String> carriedOut(List<String> begin) {
+        Set<String> ahead = ways.forward(tokens);
+        Set<String> decided = ways.forward(
+                completed.stream().filter(id -> ways.is(id, Kind.TASK)).toList());
+        return ways.forward(begin).stream()
+                .filter(id -> ways.is(id, Kind.WORK) && completed.contains(id))
+                .filter(id -> decided.contains(id) && !ahead.contains(id));
     }
 
     private boolean mayBegin(String id, List<String> gone) {

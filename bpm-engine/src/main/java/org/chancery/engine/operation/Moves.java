@@ -23,7 +23,8 @@ record Moves(OpenCases cases, DeployedFiles files) {
     }
 
     MoveRules rules(CaseFile file) {
-        return new MoveRules(ways(files, file.definitionId()), cases.tokens(file), cases.visited(file));
+        return new MoveRules(
+                ways(files, file.definitionId()), cases.tokens(file), cases.visited(file), cases.completed(file));
     }
 
     void modify(Connection connection, Order order, String number, Move move) {

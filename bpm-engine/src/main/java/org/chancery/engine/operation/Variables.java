@@ -88,7 +88,7 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
         if (fields(file, name).anyMatch(FormField::personal)) {
             return Optional.of(Lock.PERSONAL);
         }
-        if (isDecided(file, completed, name)) {
+        if (isDecided(file, completed, name) || isIssued(file, name)) {
             return Optional.of(Lock.DECIDED);
         }
         if (files.outline(file.definitionId()).steering().contains(name)) {
@@ -107,6 +107,11 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
                 .filter(task -> !process.taskGroups().get(task.getKey()).isEmpty())
                 .anyMatch(task -> fields(file, task.getValue(), name)
                         .anyMatch(field -> !field.readOnly() || completed.contains(task.getKey())));
+    }
+
+    /** What forms show and none takes in, such as a licence's number, is the office's own word. */
+    private boolean isIssued(CaseFile file, String name) {
+        return fields(file, name).findAny().isPresent() && entry(file, name).isEmpty();
     }
 
     private Optional<FormField> entry(CaseFile file, String name) {

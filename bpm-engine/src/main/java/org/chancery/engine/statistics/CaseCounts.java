@@ -32,9 +32,11 @@ record CaseCounts(Connection connection, Reach reach) {
 
     private static final String MILLIS = Bands.millis("ENDED_AT_ - STARTED_AT_");
 
+    /** The promise is that of a case's last clock; if one before it was closed late, so was the case. */
     private static final String CLOSED = """
-            select SERVICE_, count(case when ENDED_AT_ <= PROMISED_AT_ then 1 end),
-                count(case when ENDED_AT_ > PROMISED_AT_ then 1 end), count(*), %1$s, max(%2$s)
+            select SERVICE_, count(case when ENDED_AT_ <= PROMISED_AT_ and CLOSED_LATE_AT_ is null then 1 end),
+                count(case when ENDED_AT_ > PROMISED_AT_ or CLOSED_LATE_AT_ is not null then 1 end),
+                count(*), %1$s, max(%2$s)
             from CH_CASE c where ENDED_AT_ >= ? and ENDED_AT_ < ?%3$s
             group by SERVICE_, %1$s""";
 

@@ -74,7 +74,7 @@ class MoveRulesTest {
         Set<String> everywhere = Set.copyOf(ways.steps().stream().map(Step::id).toList());
         String answer = "allowed";
         try {
-            new MoveRules(ways, words(tokens), everywhere).check(words(cancel), words(begin));
+            new MoveRules(ways, words(tokens), everywhere, Set.of()).check(words(cancel), words(begin));
         } catch (EngineException.NotPermitted refusal) {
             answer = refusal.code().replace("operation.", "") + " "
                     + refusal.details().getOrDefault("element", "");

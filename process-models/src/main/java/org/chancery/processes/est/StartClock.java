@@ -31,7 +31,9 @@ final class StartClock implements Work {
     @Override
     public void run(Context context) {
         context.set("closed", false);
-        context.set("calendarProvisional", context.startClock(LIMITS));
+        if (context.variable(Limits.STATUTORY_DUE).isEmpty()) { // a case that was put back by hand keeps its clock
+            context.set("calendarProvisional", context.startClock(LIMITS));
+        }
         context.status(Status.OPEN);
     }
 }

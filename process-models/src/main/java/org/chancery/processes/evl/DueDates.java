@@ -20,6 +20,9 @@ record DueDates(LegalClock clock) {
     private static final int APPEAL = 5;
 
     void start(Context context) {
+        if (context.variable("answerDue").isPresent()) {
+            return; // a case that was put back by hand keeps its dates
+        }
         Instant contact = in(CONTACT, context);
         Instant answer = in(ANSWER, context);
         context.set("appealed", false);
