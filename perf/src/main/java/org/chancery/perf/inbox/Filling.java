@@ -87,6 +87,7 @@ final class Filling {
             cells.put("TITLE_", values.get("company"));
             cells.put("JURISDICTION_", values.get("district"));
             cells.put("PROMISED_AT_", promised);
+            cells.put("STATUTORY_AT_", promised + 72 * HOUR);
             cells.put("AT_RISK_AT_", promised - 24 * HOUR);
         } else if (row.table().equals("ACT_RU_VARIABLE") && values.containsKey(cells.get("NAME_"))) {
             cells.put("TEXT_", values.get(cells.get("NAME_")));
