@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * A script of {@code src/test/node}, run by the machine's Node with the packages that the lock file there fixes. Without
  * Node 20.18 or newer and the npm registry the test is skipped, except under {@code CHANCERY_CI}.
  */
-final class NodeScript implements AutoCloseable {
+public final class NodeScript implements AutoCloseable {
 
     private static final Path SOURCES = Path.of("src", "test", "node");
     private static final Path FOLDER = Path.of("target", "node").toAbsolutePath();
@@ -27,7 +27,7 @@ final class NodeScript implements AutoCloseable {
     private final Path said;
     private final Process process;
 
-    NodeScript(String script, String... arguments) throws IOException, InterruptedException {
+    public NodeScript(String script, String... arguments) throws IOException, InterruptedException {
         boolean there = installed();
         if (!there && System.getenv("CHANCERY_CI") != null) {
             throw new AssertionError("no Node 20.18 or newer, or npm ci failed: see " + FOLDER.resolve("setup.log"));
@@ -80,7 +80,7 @@ final class NodeScript implements AutoCloseable {
     }
 
     /** Waits for a line that begins so, and gives the rest of it. */
-    String heard(String beginning) throws InterruptedException {
+    public String heard(String beginning) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
         while (true) {
             Optional<String> line =
@@ -102,7 +102,7 @@ final class NodeScript implements AutoCloseable {
         }
     }
 
-    void tell(String line) throws IOException {
+    public void tell(String line) throws IOException {
         process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().flush();
     }

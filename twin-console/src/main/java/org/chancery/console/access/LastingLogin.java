@@ -65,7 +65,9 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
             throws ServletException, IOException {
         String kind = Optional.ofNullable(request.getParameter(ApplicationConstants.REQUEST_TYPE_PARAMETER))
                 .orElse("");
-        Optional<LoginTicket> held = held(request).filter(ticket -> !tickets.isOver(ticket));
+        Optional<LoginTicket> held = held(request)
+                .filter(ticket -> !tickets.isOver(ticket))
+                .filter(ticket -> !ACTS.contains(kind) || !tickets.endedUnheard(ticket));
         Optional<SignedIn> person = held.isEmpty() && SignedIn.find().isPresent() ? leave(request) : SignedIn.find();
         if (person.isPresent() && ACTS.contains(kind)) {
             renew(held.orElseThrow(), person.get(), request, response);

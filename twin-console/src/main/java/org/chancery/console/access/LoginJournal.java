@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,9 @@ public final class LoginJournal {
     static final int LINES_OF_STRANGERS = 10;
     static final int MOST_WAITING = 10_000;
 
+    /** So that one account which comes and goes without end does not fill the queue for all. */
+    private static final int MOST_OF_ONE = 100;
+
     /** A program says its password with each call. */
     private static final Duration PROGRAMS_VISIT = Duration.ofHours(1);
 
@@ -43,6 +47,7 @@ public final class LoginJournal {
     private final String node;
     private final Clock clock;
     private final Deque<Line> waiting = new ArrayDeque<>();
+    private final Map<String, Integer> waitingOf = new HashMap<>();
     private final Map<Alike, Entry> counted = new LinkedHashMap<>();
     private final Tally programs = new Tally(1, PROGRAMS_VISIT, MOST_WAITING);
 
@@ -96,13 +101,17 @@ public final class LoginJournal {
 
     /** @param person whose account was meant, empty if none: what was typed is never kept, it may be a password */
     synchronized void failed(Way way, Outcome how, String person, String network) {
-        Alike alike = new Alike(way, how, person, network);
+        countWithinBounds(new Alike(way, how, person, network));
+    }
+
+    private void countWithinBounds(Alike alike) {
+        String person = alike.person();
         long lines = counted.keySet().stream()
                 .filter(other -> other.person().isEmpty() == person.isEmpty())
                 .count();
         boolean fits =
                 counted.containsKey(alike) || lines < (person.isEmpty() ? LINES_OF_STRANGERS : LINES_OF_ACCOUNTS);
-        count(fits ? alike : new Alike(way, how, "", ""));
+        count(fits ? alike : new Alike(alike.way(), alike.outcome(), "", ""));
     }
 
     private void add(Entry entry) {
@@ -110,10 +119,14 @@ public final class LoginJournal {
     }
 
     private synchronized void add(Line line) {
-        if (waiting.size() < MOST_WAITING) {
+        Entry entry = line.entry();
+        if (waitingOf.getOrDefault(entry.person(), 0) >= MOST_OF_ONE) {
+            countWithinBounds(new Alike(entry.way(), entry.outcome(), entry.person(), ""));
+        } else if (waiting.size() < MOST_WAITING) {
             waiting.add(line);
+            waitingOf.merge(entry.person(), 1, Integer::sum);
         } else {
-            count(new Alike(line.entry().way(), line.entry().outcome(), "", ""));
+            count(new Alike(entry.way(), entry.outcome(), "", ""));
         }
     }
 
@@ -169,6 +182,7 @@ public final class LoginJournal {
         List<Guest> guests = new ArrayList<>();
         while (!waiting.isEmpty() && entries.size() < Logins.MOST_AT_ONCE) {
             Line line = waiting.remove();
+            waitingOf.computeIfPresent(line.entry().person(), (person, lines) -> lines == 1 ? null : lines - 1);
             entries.add(line.entry());
             line.use().ifPresent(uses::add);
             line.guest().ifPresent(guests::add);

@@ -98,6 +98,11 @@ final class LoginTickets {
         return ended(ticket.login()) || isOld(ticket, limits.idle().plus(RENEWAL));
     }
 
+    /** Whether the audit tells of an end that this node did not hear of. Asked only when a renewal is due. */
+    boolean endedUnheard(LoginTicket ticket) {
+        return ticket.active().plus(RENEWAL).isBefore(clock.instant()) && ended.hasOnRecord(ticket.login());
+    }
+
     private boolean isOld(LoginTicket ticket, Duration idle) {
         Instant now = clock.instant();
         return !ticket.active().isAfter(now.minus(idle)) || !ticket.began().isAfter(now.minus(limits.longest()));

@@ -5,9 +5,13 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import org.chancery.engine.Logins.Outcome;
 import org.chancery.engine.Logins.Way;
 import org.slf4j.Logger;
@@ -30,6 +34,13 @@ final class ProviderLogin extends OncePerRequestFilter {
     static final String THERE = "/login/provider";
     static final String BACK = "/login/provider/back";
 
+    /** Tokens tell whole seconds, and a provider may be several machines. */
+    static final Duration INEXACT = Duration.ofSeconds(3);
+
+    /** After the person said who they are, such as for their consent. */
+    private static final Duration LONGEST_STAY = Duration.ofMinutes(5);
+
+    private static final String ASKED_AT = "asked-at";
     private static final Logger LOG = LoggerFactory.getLogger(ProviderLogin.class);
 
     private final IdentityProvider provider;
@@ -40,30 +51,65 @@ final class ProviderLogin extends OncePerRequestFilter {
     private final Guests guests;
     private final LastingLogin lasting;
     private final LoginJournal journal;
+    private final Clock clock;
+    private final boolean singleSignOn;
 
-    ProviderLogin(LoginSettings.Provider settings, LastingLogin lasting, LoginJournal journal) {
+    /** A provider that hangs must not hold all of the container's 200 threads. */
+    private final Semaphore places = new Semaphore(32);
+
+    ProviderLogin(LoginSettings.Provider settings, LastingLogin lasting, LoginJournal journal, Clock clock) {
         this.provider = new IdentityProvider(settings);
         this.codes = provider.codes();
         this.guests = new Guests(settings);
         this.lasting = lasting;
         this.journal = journal;
+        this.clock = clock;
+        this.singleSignOn = settings.singleSignOn();
         this.questions = new DefaultOAuth2AuthorizationRequestResolver(name -> provider.registration(), THERE);
-        if (!settings.singleSignOn()) {
-            questions.setAuthorizationRequestCustomizer(
-                    question -> question.additionalParameters(Map.of("prompt", "login")));
+        if (!singleSignOn) {
+            questions.setAuthorizationRequestCustomizer(this::askAgain);
         }
+    }
+
+    /** With {@code max_age} the token must say when the person was asked (Core §3.1.2.1). */
+    private void askAgain(OAuth2AuthorizationRequest.Builder question) {
+        question.additionalParameters(Map.of("prompt", "login", "max_age", "0"));
+        question.attributes(Map.of(ASKED_AT, clock.instant()));
+    }
+
+    /**
+     * Whoever sits at the browser can take the wish for that out of the address. Spans are compared, so the provider's
+     * clock may differ from ours.
+     */
+    private boolean wasAskedAgain(OidcUser user, OAuth2AuthorizationRequest question) {
+        if (user.getAuthenticatedAt() == null) {
+            return false;
+        }
+        Instant sent = question.getAttribute(ASKED_AT);
+        Duration age = Duration.between(user.getAuthenticatedAt(), user.getIssuedAt());
+        return age.compareTo(LONGEST_STAY) <= 0 && !sent.plus(age).minus(INEXACT).isAfter(clock.instant());
     }
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         String path = request.getRequestURI().substring(request.getContextPath().length());
-        if (path.equals(THERE)) {
-            send(request, response);
-        } else if (path.equals(BACK)) {
-            receive(request, response);
-        } else {
+        if (!path.equals(THERE) && !path.equals(BACK)) {
             chain.doFilter(request, response);
+            return;
+        }
+        if (!places.tryAcquire()) {
+            LoginView.tell(LoginView.Trouble.PROVIDER_AWAY, request, response);
+            return;
+        }
+        try {
+            if (path.equals(THERE)) {
+                send(request, response);
+            } else {
+                receive(request, response);
+            }
+        } finally {
+            places.release();
         }
     }
 
@@ -105,9 +151,14 @@ final class ProviderLogin extends OncePerRequestFilter {
                 .redirectUri(question.getRedirectUri())
                 .build();
         try {
-            return Optional.of((OidcUser) codes.authenticate(new OAuth2LoginAuthenticationToken(
+            OidcUser user = (OidcUser) codes.authenticate(new OAuth2LoginAuthenticationToken(
                             provider.registration(), new OAuth2AuthorizationExchange(question, answer)))
-                    .getPrincipal());
+                    .getPrincipal();
+            if (singleSignOn || wasAskedAgain(user, question)) {
+                return Optional.of(user);
+            }
+            LOG.warn("A code of the identity provider was not accepted: its auth_time is missing or too old");
+            return Optional.empty();
         } catch (AuthenticationException refused) {
             // a refusal's own words may quote claims
             String why = refused instanceof OAuth2AuthenticationException told

@@ -144,13 +144,14 @@ public class SecurityRules {
             OpenLogins open,
             Passkeys passkeys,
             FailedLogins failed,
-            Engine engine)
+            Engine engine,
+            Clock clock)
             throws Exception {
         LoginJournal journal = failed.journal();
         // no bean of its own, which would stand before everything that is served
         LastingLogin lasting = new LastingLogin(tickets, open, journal, () -> engine.catchUp(CATCH_UP));
         if (settings.provider().isSet()) {
-            http.addFilterBefore(new ProviderLogin(settings.provider(), lasting, journal), CsrfFilter.class);
+            http.addFilterBefore(new ProviderLogin(settings.provider(), lasting, journal, clock), CsrfFilter.class);
         }
         return http.addFilterBefore(lasting, AnonymousAuthenticationFilter.class)
                 .addFilterBefore(new PasskeyLogin(passkeys, lasting, journal), CsrfFilter.class)

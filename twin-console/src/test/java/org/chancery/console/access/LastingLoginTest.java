@@ -58,7 +58,7 @@ class LastingLoginTest {
     private final List<String> waited = new ArrayList<>();
 
     /** What only the group can read. */
-    private static final class Sealed implements GroupCipher {
+    static final class Sealed implements GroupCipher {
         private final Map<String, byte[]> parts = new HashMap<>();
         private final Set<String> old = new HashSet<>();
 
@@ -361,6 +361,22 @@ class LastingLoginTest {
         LastingLogin restarted = node("voter-1", accounts(liu), false);
         assertThat(whoIsIn(restarted, displaced)).isEmpty();
         assertThat(whoIsIn(restarted, kept)).contains("liu");
+    }
+
+    @Test
+    void aNodeThatWasNotToldOfAnEndLearnsItFromTheAuditAlsoForASessionThatItHolds() throws Exception {
+        Account liu = liu("hash", false);
+        LastingLogin cutOff = node("voter-1", accounts(liu), false);
+        MockHttpSession stolen = new MockHttpSession();
+        signedIn(cutOff, liu, stolen);
+        journal.ended(open.get("voter-1").of("p-liu").getFirst(), Outcome.ENDED); // as another node does
+        journal.round(false);
+
+        now = now.plusSeconds(61);
+        signIn(liu);
+        assertThat(ticket(ask(cutOff, "POST", "uidl", stolen))).isNull();
+        assertThat(SignedIn.find()).isEmpty();
+        assertThat(stolen.isInvalid()).isTrue();
     }
 
     @Test

@@ -48,6 +48,29 @@ class LoginJournalTest {
     }
 
     @Test
+    void whoComesInWithoutEndHidesNobodyElse() {
+        for (int i = 0; i < LoginJournal.MOST_WAITING; i++) {
+            journal.called("p-citizen", "network " + i);
+        }
+        journal.called("p-admin", "203.0.113.7");
+        journal.round(true);
+        List<Entry> entries = told.getFirst().entries();
+        assertThat(entries)
+                .filteredOn(entry -> entry.person().equals("p-admin"))
+                .extracting(Entry::network)
+                .containsExactly("203.0.113.7");
+        assertThat(entries.stream()
+                        .filter(entry -> entry.person().equals("p-citizen"))
+                        .mapToLong(Entry::times)
+                        .sum())
+                .isEqualTo(LoginJournal.MOST_WAITING);
+
+        journal.called("p-citizen", "203.0.113.8");
+        journal.round(false);
+        assertThat(told.getLast().entries()).extracting(Entry::network).containsExactly("203.0.113.8");
+    }
+
+    @Test
     void withoutAQuorumLinesWaitWithinBoundsAndTheSameReportIsToldAgain() {
         quorum = false;
         journal.called("p-liu", "203.0.113.7");

@@ -1,0 +1,140 @@
+package org.chancery.console.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.chancery.console.NodeScript;
+import org.chancery.engine.Actor.Role;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.mock.web.MockFilterChain;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.web.util.UriComponentsBuilder;
+
+/** Somebody at a counter edits the address that leads to a real provider, which still knows the last person. */
+class ProviderLoginIT {
+
+    private static final String REFUSED = "/login?trouble=PROVIDER_REFUSED";
+
+    @TempDir
+    Path folder;
+
+    private volatile Instant now = Instant.parse("2026-12-18T01:00:00Z");
+    private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
+
+    /** The provider's, by name; the browser keeps them when somebody signs out here. */
+    private final Map<String, String> cookies = new HashMap<>();
+
+    @AfterEach
+    void leave() {
+        SecurityContextHolder.clearContext();
+    }
+
+    @Test
+    void theNextOneAtACounterIsNotLetInAsTheLast() throws Exception {
+        try (NodeScript provider = new NodeScript("provider.js")) {
+            String issuer = provider.heard("at");
+            provider.tell("http://localhost" + ProviderLogin.BACK);
+            provider.heard("serving");
+            ProviderLogin door = door(issuer, false);
+            assertThat(visit(door, address -> address, Duration.ofMinutes(2))).isEqualTo("/");
+
+            UnaryOperator<String> unasked = address -> address.replaceAll("&(prompt|max_age)=[^&]*", "");
+            assertThat(visit(door, unasked, Duration.ZERO)).isEqualTo(REFUSED);
+
+            Thread.sleep(ProviderLogin.INEXACT.plusSeconds(1)); // the provider's clock is not ours to set
+            assertThat(visit(door, address -> unasked.apply(address) + "&max_age=86400", Duration.ZERO))
+                    .isEqualTo(REFUSED);
+
+            assertThat(visit(door(issuer, true), address -> address, Duration.ZERO))
+                    .isEqualTo("/");
+        }
+    }
+
+    private ProviderLogin door(String issuer, boolean singleSignOn) throws Exception {
+        LoginSettings.Provider settings = new LoginSettings.Provider(
+                issuer,
+                "chancery",
+                Files.writeString(folder.resolve("secret"), "only for this test"),
+                "",
+                singleSignOn,
+                List.of(new LoginSettings.Grant("realm:clerk", Set.of(Role.CLERK), "amr", Set.of("amr"))));
+        OtherNodes none = new OtherNodes(Optional.empty(), List::of);
+        Duration idle = Duration.ofMinutes(30);
+        LoginTickets tickets = new LoginTickets(
+                new LastingLoginTest.Sealed(),
+                new Accounts(folder),
+                new Guests(settings),
+                new EndedLogins(none, login -> false, clock, idle),
+                clock,
+                new LoginTickets.Limits(idle, idle),
+                false);
+        LoginJournal journal = new LoginJournal(report -> {}, "voter", clock);
+        LastingLogin lasting = new LastingLogin(tickets, new OpenLogins(tickets, none, journal, 0), journal, () -> {});
+        return new ProviderLogin(settings, lasting, journal, clock);
+    }
+
+    /** @return where the browser is sent in the end */
+    private String visit(ProviderLogin door, UnaryOperator<String> edit, Duration stay) throws Exception {
+        MockHttpServletRequest there = new MockHttpServletRequest("GET", ProviderLogin.THERE);
+        URI returned = atTheProvider(URI.create(edit.apply(sentTo(door, there))));
+        assertThat(returned.getQuery()).contains("code=");
+        now = now.plus(stay);
+        MockHttpServletRequest back = new MockHttpServletRequest("GET", ProviderLogin.BACK);
+        back.setSession(there.getSession());
+        back.setParameters(UriComponentsBuilder.fromUriString("?" + returned.getQuery())
+                .build()
+                .getQueryParams()
+                .toSingleValueMap());
+        return sentTo(door, back);
+    }
+
+    private static String sentTo(ProviderLogin door, MockHttpServletRequest request) throws Exception {
+        MockHttpServletResponse response = new MockHttpServletResponse();
+        door.doFilter(request, response, new MockFilterChain());
+        return response.getRedirectedUrl();
+    }
+
+    private URI atTheProvider(URI first) throws Exception {
+        URI next = first;
+        try (HttpClient http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .build()) {
+            while (!next.getPath().equals(ProviderLogin.BACK)) {
+                HttpRequest.Builder request =
+                        HttpRequest.newBuilder(next).header("Cookie", String.join("; ", cookies.values()));
+                if (next.getPath().startsWith("/interaction/")) {
+                    request.POST(BodyPublishers.ofString("who=aygul"));
+                }
+                HttpResponse<String> answer = http.send(request.build(), BodyHandlers.ofString());
+                assertThat(answer.statusCode()).as(answer.body()).isEqualTo(303);
+                for (String cookie : answer.headers().allValues("Set-Cookie")) {
+                    cookies.put(cookie.split("=")[0], cookie.split(";")[0]);
+                }
+                next = next.resolve(answer.headers().firstValue("Location").orElseThrow());
+            }
+        }
+        return next;
+    }
+}
