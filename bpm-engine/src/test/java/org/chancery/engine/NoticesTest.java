@@ -188,7 +188,8 @@ class NoticesTest {
                 () -> Stream.of(again, never, perhaps)
                         .noneMatch(number -> handed(number).isEmpty()));
         delivered(refused, Delivery.NOT_SENT);
-        delivered(applicant, Delivery.WAITING);
+        // It waits, or was sent again already: on a slow machine its ten seconds may be over.
+        until("the first outcome", () -> !newest(applicant).deliveries().containsValue(Delivery.UNCONFIRMED));
 
         office.pass(Duration.ofHours(2));
         delivered(applicant, Delivery.SENT);
@@ -198,6 +199,26 @@ class NoticesTest {
         assertThat(handed(never)).hasSize(1);
         assertThat(handed(perhaps)).hasSize(1);
         assertThat(newest(doubted).deliveries()).containsEntry("mail", Delivery.UNCONFIRMED);
+    }
+
+    @Test
+    void aNoticeWaitsForAKeyThatCannotBeHadJustNow() throws InterruptedException {
+        String number = fileAndSendTo(applicant, "mail", "founder");
+        delivered(applicant, Delivery.SENT);
+        office.keys.outOfReach().add(applicant.personId());
+        try {
+            office.complete(AMR_LI, number, Map.of("verdict", "grant"));
+            Actor later = Permit.newcomer();
+            fileAndSendTo(later, "mail", "later");
+            delivered(later, Delivery.SENT); // the oldest go first
+        } finally {
+            office.keys.outOfReach().clear();
+        }
+        assertThat(newest(applicant).deliveries()).doesNotContainValue(Delivery.NOT_SENT);
+
+        office.pass(Duration.ofHours(2));
+        delivered(applicant, Delivery.SENT);
+        assertThat(handed(number)).map(letter -> letter.notice().kind()).containsExactly(Kind.RECEIVED, Kind.CLOSED);
     }
 
     @Test

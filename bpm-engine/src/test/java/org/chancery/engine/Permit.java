@@ -76,7 +76,7 @@ final class Permit implements AutoCloseable {
 
     final InMemoryLedger ledger = new InMemoryLedger();
     final Engine engine;
-    private final KeysInMemory keys = new KeysInMemory();
+    final KeysInMemory keys = new KeysInMemory();
     private final Path folder;
     private final List<NoticeChannel> channels;
     private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);

@@ -112,7 +112,7 @@ public final class Courier implements Runnable {
             letter.ifPresent(found -> letters.put(item, found));
             outbox.claim(item, claim);
             // Should the outcome of this record not be known, nothing is sent, and that is what is settled.
-            outcomes.put(item, letter.isPresent() ? Outcome.NOT_NOW : Outcome.REFUSED);
+            outcomes.put(item, isWanted(connection, item) ? Outcome.NOT_NOW : Outcome.REFUSED);
         }
         if (!due.isEmpty()) {
             CaseTransitions.annotate(connection, transition("notices-taken").with("count", due.size()));
@@ -120,7 +120,14 @@ public final class Courier implements Runnable {
         return letters;
     }
 
-    /** Empty if the address was taken back or erased since. */
+    /** False if the address was taken back or erased since. A key that is not found may be only out of reach. */
+    private boolean isWanted(Connection connection, Item item) {
+        CaseFile file = new CaseTable(connection).byNumber(item.caseNumber()).orElseThrow();
+        List<String> channels = new ContactTable(connection).channels(file.applicant());
+        return channels.contains(channel.name()) && !keys.erased(file.applicant());
+    }
+
+    /** Empty if there is no address that can be read. */
     private Optional<Letter> letter(Connection connection, Item item) {
         Notice notice = new NoticeTable(connection).one(item.caseNumber(), item.number());
         CaseFile file = new CaseTable(connection).byNumber(item.caseNumber()).orElseThrow();

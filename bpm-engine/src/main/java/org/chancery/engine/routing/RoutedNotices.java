@@ -65,7 +65,9 @@ public record RoutedNotices(RunningShards shards) implements Notices {
 
     /** @throws EngineException.NotCurrent if a shard does not run here: it would go on sending to the old address */
     private List<Notices> knowing(Actor actor) {
-        return shards.all().stream()
+        List<Shards.Shard> all = shards.all();
+        all.forEach(shard -> shards.engine(shard.name())); // waits for one that was added a moment ago
+        return all.stream()
                 .map(Shards.Shard::name)
                 .filter(name -> shards.copies()
                         .of(name)

@@ -16,6 +16,7 @@ public final class KeysInMemory implements PersonKeys {
 
     private final Map<String, byte[]> keys = new ConcurrentHashMap<>();
     private final Set<String> erased = new HashSet<>();
+    private final Set<String> outOfReach = ConcurrentHashMap.newKeySet();
     private int changes;
 
     @Override
@@ -38,9 +39,14 @@ public final class KeysInMemory implements PersonKeys {
         return changes;
     }
 
+    /** Whose keys are not found for now, as on a member that is behind and reaches no quorum. May be changed. */
+    public Set<String> outOfReach() {
+        return outOfReach;
+    }
+
     @Override
     public Optional<byte[]> find(String personId) {
-        return Optional.ofNullable(keys.get(personId));
+        return Optional.ofNullable(keys.get(personId)).filter(key -> !outOfReach.contains(personId));
     }
 
     @Override

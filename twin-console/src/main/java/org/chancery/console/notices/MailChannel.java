@@ -39,6 +39,9 @@ public final class MailChannel implements NoticeChannel {
     private static final Pattern ADDRESS =
             Pattern.compile("[\\w!#$%&'*+/=?^`{|}~.-]+@[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)+");
 
+    /** RFC 4954. Many servers say it only when they hear the recipient, whose fault it is not. */
+    private static final int SIGN_IN_FIRST = 530;
+
     private static final String UTF_8 = StandardCharsets.UTF_8.name();
 
     private final MailSettings settings;
@@ -123,7 +126,7 @@ public final class MailChannel implements NoticeChannel {
     private Outcome outcome(MessagingException failure, boolean begun) {
         int reply = reply(failure);
         Outcome outcome = switch (reply / 100) {
-            case 5 -> Outcome.REFUSED;
+            case 5 -> reply == SIGN_IN_FIRST ? Outcome.NOT_NOW : Outcome.REFUSED;
             case 4 -> Outcome.NOT_NOW;
             default -> begun ? Outcome.UNKNOWN : Outcome.NOT_NOW;
         };

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MailChannelTest {
 
     private static final String NUMBER = "EST-20261123-7F3K2Q";
-    private static final NoticeWords WORDS = new NoticeWords(
+    static final NoticeWords WORDS = new NoticeWords(
             new Texts(List.of("org.chancery.console.messages")), new OfficeTime(ZoneId.of("Asia/Shanghai")));
 
     private final GreenMail server = new GreenMail(
@@ -67,7 +67,7 @@ class MailChannelTest {
                 WORDS);
     }
 
-    private static Letter letter(String language) {
+    static Letter letter(String language) {
         return new Letter(
                 new Notices.Contact("mail", "founder@example.org", language),
                 new Notices.Notice(
@@ -120,6 +120,7 @@ class MailChannelTest {
     @CsvSource({
         "MAIL, 530 sign in first, NOT_NOW",
         "RCPT, 450 greylisted, NOT_NOW",
+        "RCPT, 530 sign in first, NOT_NOW",
         "RCPT, 550 no such user, REFUSED",
         "DATA, , NOT_NOW",
         "., 451 try later, NOT_NOW",
