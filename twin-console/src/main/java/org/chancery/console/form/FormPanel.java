@@ -59,15 +59,10 @@ public class FormPanel extends Div {
         addAttachListener(attached -> holdStill());
     }
 
-    /** A field that is left gains or loses its line of error; the button must not move from under the finger meanwhile. */
+    /** A field that is left gains or loses its line of error, which moves the button: so it is left after the click. */
     private void holdStill() {
-        send.getElement().executeJs("""
-                this.onpointerdown = () => {
-                  $0.style.height = $0.getBoundingClientRect().height + 'px';
-                  const free = () => setTimeout(() => $0.style.removeProperty('height'), 100);
-                  for (const end of ['pointerup', 'pointercancel']) addEventListener(end, free, { once: true });
-                };
-                """, form.getElement());
+        send.getElement()
+                .executeJs("this.onmousedown = (down) => down.preventDefault(); this.onclick = () => this.focus()");
     }
 
     /** Sending the same answers again has no second effect: said to whoever got no answer in time. */
