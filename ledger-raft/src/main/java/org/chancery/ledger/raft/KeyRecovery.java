@@ -24,6 +24,7 @@ public final class KeyRecovery {
 
     /** Few: each leaf may hold a megabyte of a document. */
     private static final int STRIDE = 32;
+
     private static final int MOST = 999;
 
     private final QuorumConfig config;

@@ -87,7 +87,8 @@ final class ProviderLogin extends OncePerRequestFilter {
         }
         Instant sent = question.getAttribute(ASKED_AT);
         Duration age = Duration.between(user.getAuthenticatedAt(), user.getIssuedAt());
-        return age.compareTo(LONGEST_STAY) <= 0 && !sent.plus(age).minus(INEXACT).isAfter(clock.instant());
+        return age.compareTo(LONGEST_STAY) <= 0
+                && !sent.plus(age).minus(INEXACT).isAfter(clock.instant());
     }
 
     @Override

@@ -118,9 +118,8 @@ class ProviderLoginIT {
 
     private URI atTheProvider(URI first) throws Exception {
         URI next = first;
-        try (HttpClient http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .build()) {
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             while (!next.getPath().equals(ProviderLogin.BACK)) {
                 HttpRequest.Builder request =
                         HttpRequest.newBuilder(next).header("Cookie", String.join("; ", cookies.values()));
