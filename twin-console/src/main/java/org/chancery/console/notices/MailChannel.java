@@ -1,30 +1,28 @@
 package org.chancery.console.notices;
 
-import jakarta.mail.Message;
-import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
-import jakarta.mail.Transport;
-import jakarta.mail.internet.AddressException;
-import jakarta.mail.internet.InternetAddress;
-import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UnsupportedEncodingException;
+import java.io.Writer;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
-import java.util.Date;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.regex.Pattern;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.net.smtp.AuthenticatingSMTPClient;
+import org.apache.commons.net.smtp.SMTPReply;
 import org.chancery.console.notices.MailSettings.Security;
 import org.chancery.console.shell.Texts;
 import org.chancery.engine.NoticeChannel;
 import org.chancery.engine.Notices;
-import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
-import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,60 +33,20 @@ public final class MailChannel implements NoticeChannel {
 
     private static final Logger LOG = LoggerFactory.getLogger(MailChannel.class);
 
-    /** One mailbox and nothing else: no name, no list, no line of another header. */
-    private static final Pattern ADDRESS =
-            Pattern.compile("[\\w!#$%&'*+/=?^`{|}~.-]+@[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)+");
-
     /** RFC 4954. Many servers say it only when they hear the recipient, whose fault it is not. */
     private static final int SIGN_IN_FIRST = 530;
 
-    private static final String UTF_8 = StandardCharsets.UTF_8.name();
-
     private final MailSettings settings;
     private final NoticeWords words;
-    private final InternetAddress from;
+    private final MailWriter writer;
     private final Optional<String> password;
-    private final Session session;
 
     /** Asks no server yet. */
     public MailChannel(MailSettings settings, NoticeWords words) {
         this.settings = settings;
         this.words = words;
-        this.from = sender(settings.from());
+        this.writer = new MailWriter(settings.from());
         this.password = settings.password();
-        this.session = Session.getInstance(properties(settings));
-    }
-
-    private static InternetAddress sender(String written) {
-        try {
-            InternetAddress parsed = new InternetAddress(written, true);
-            return new InternetAddress(parsed.getAddress(), parsed.getPersonal(), UTF_8);
-        } catch (AddressException | UnsupportedEncodingException e) {
-            throw new IllegalArgumentException("chancery.mail.from is no address: " + written, e);
-        }
-    }
-
-    private static Properties properties(MailSettings settings) {
-        Properties properties = new Properties();
-        Map.of(
-                        "starttls.enable",
-                        settings.security() == Security.STARTTLS,
-                        "starttls.required",
-                        settings.security() == Security.STARTTLS,
-                        "ssl.enable",
-                        settings.security() == Security.TLS,
-                        "ssl.checkserveridentity",
-                        true,
-                        "connectiontimeout",
-                        settings.timeout().toMillis(),
-                        "timeout",
-                        settings.timeout().toMillis(),
-                        "writetimeout",
-                        settings.timeout().toMillis(),
-                        "quitwait",
-                        false)
-                .forEach((name, value) -> properties.setProperty("mail.smtp." + name, value.toString()));
-        return properties;
     }
 
     @Override
@@ -98,61 +56,21 @@ public final class MailChannel implements NoticeChannel {
 
     @Override
     public boolean accepts(String address) {
-        try {
-            new InternetAddress(address, true).validate();
-            return ADDRESS.matcher(address).matches();
-        } catch (AddressException e) {
-            return false;
-        }
+        return MailWriter.isRecipient(address);
     }
 
     @Override
     public Outcome send(Letter letter) {
-        Mail mail = new Mail(letter.notice().id());
-        boolean taken = false;
-        try (Transport server = session.getTransport("smtp")) {
-            write(mail, letter);
-            String user = settings.user().isEmpty() ? null : settings.user();
-            server.connect(settings.host(), settings.port(), user, password.orElse(null));
-            server.sendMessage(mail, mail.getAllRecipients());
-            taken = true;
-            return Outcome.SENT;
-        } catch (MessagingException e) {
-            return taken ? Outcome.SENT : outcome(e, mail.begun); // a failed goodbye takes nothing back
+        try {
+            String mail = write(letter);
+            return new Conversation().deliver(letter.to().address(), mail);
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            LOG.warn("A notice could not set out: {}", e.getClass().getSimpleName());
+            return Outcome.NOT_NOW;
         }
     }
 
-    /** Once the text is on its way, only the server's own no says that it was not taken (RFC 1047). */
-    private Outcome outcome(MessagingException failure, boolean begun) {
-        int reply = reply(failure);
-        Outcome outcome = switch (reply / 100) {
-            case 5 -> reply == SIGN_IN_FIRST ? Outcome.NOT_NOW : Outcome.REFUSED;
-            case 4 -> Outcome.NOT_NOW;
-            default -> begun ? Outcome.UNKNOWN : Outcome.NOT_NOW;
-        };
-        // What a server says quotes the address.
-        LOG.warn(
-                "A notice did not reach {}: {}, {} ({}), reply {}",
-                settings.host(),
-                outcome,
-                failure.getClass().getSimpleName(),
-                failure.getCause() == null ? "" : failure.getCause().getClass().getSimpleName(),
-                reply);
-        return outcome;
-    }
-
-    /** To recipient or text; 0 if there was none. A sender that is refused is the operator's to mend, and waited for. */
-    private static int reply(MessagingException failure) {
-        if (failure.getNextException() instanceof SMTPAddressFailedException recipient) {
-            return recipient.getReturnCode();
-        }
-        return failure instanceof SMTPSendFailedException text
-                        && !text.getCommand().startsWith("MAIL")
-                ? text.getReturnCode()
-                : 0;
-    }
-
-    private void write(Mail mail, Letter letter) throws MessagingException {
+    private String write(Letter letter) {
         Notices.Notice notice = letter.notice();
         Locale locale = Locale.forLanguageTag(letter.to().language());
         Texts texts = words.texts();
@@ -166,38 +84,149 @@ public final class MailChannel implements NoticeChannel {
             paragraphs.add(settings.console().replaceAll("/$", "") + "/case/" + notice.caseNumber());
         }
         paragraphs.add(texts.getTranslation("mail.why", locale));
-        mail.setFrom(from);
-        mail.setRecipient(
-                Message.RecipientType.TO, new InternetAddress(letter.to().address(), true));
-        mail.setSubject(title + " · " + notice.caseNumber(), UTF_8);
-        mail.setSentDate(Date.from(notice.at()));
-        mail.setText(String.join("\r\n\r\n", paragraphs), UTF_8);
-        mail.setHeader("Content-Language", letter.to().language());
-        mail.setHeader("Auto-Submitted", "auto-generated"); // RFC 3834: no absence note answers it
-        mail.saveChanges();
+        String subject = title + " · " + notice.caseNumber();
+        String text = String.join("\r\n\r\n", paragraphs);
+        return writer.write(notice.id(), letter.to().address(), notice.at(), locale, subject, text);
     }
 
-    /** Has the same Message-ID at each attempt and on each node, and knows whether its text began to leave. */
-    private final class Mail extends MimeMessage {
+    /** One connection, which knows how far it came. */
+    private final class Conversation extends AuthenticatingSMTPClient {
 
-        private final String id;
-        private boolean begun;
+        private final int millis = Math.toIntExact(settings.timeout().toMillis());
 
-        private Mail(String id) {
-            super(MailChannel.this.session);
-            this.id = id;
+        /** Beneath TLS: closing it ends a write that hangs. */
+        private Socket plain;
+
+        /** A log-in or sender that is refused is the operator's to mend, and waited for. */
+        private boolean senderTaken;
+
+        private boolean textBegun;
+
+        private Conversation() throws GeneralSecurityException {
+            super(settings.security() == Security.TLS, SSLContext.getDefault());
+            setEndpointCheckingEnabled(true); // or any trusted certificate would do, whatever its name
+            setConnectTimeout(millis);
+            setDefaultTimeout(millis);
         }
 
         @Override
-        protected void updateMessageID() throws MessagingException {
-            String sender = from.getAddress();
-            setHeader("Message-ID", "<" + id + sender.substring(sender.lastIndexOf('@')) + ">");
+        protected void _connectAction_() throws IOException {
+            plain = _socket_;
+            plain.setSoTimeout(millis); // before the handshake
+            super._connectAction_();
         }
 
-        @Override
-        public void writeTo(OutputStream out, String[] ignored) throws IOException, MessagingException {
-            begun = true;
-            super.writeTo(out, ignored);
+        private Outcome deliver(String to, String mail) {
+            try {
+                senderTaken = open() && signIn() && setSender(writer.sender());
+                boolean taken = senderTaken && addRecipient(to) && transmit(mail);
+                Outcome outcome = taken ? Outcome.SENT : failed("declined");
+                leave();
+                return outcome;
+            } catch (IOException | GeneralSecurityException | RuntimeException e) {
+                return failed(e.getClass().getSimpleName());
+            } finally {
+                IOUtils.closeQuietly(plain);
+                IOUtils.closeQuietly(_socket_);
+            }
+        }
+
+        private boolean open() throws IOException {
+            connect(settings.host(), settings.port());
+            if (getReplyCode() != SMTPReply.SERVICE_READY || !greet()) {
+                return false;
+            }
+            return settings.security() != Security.STARTTLS || (execTLS() && greet());
+        }
+
+        private boolean greet() throws IOException {
+            String name = ownName();
+            return elogin(name) || login(name);
+        }
+
+        /** Or, for want of one, the address as RFC 5321, 4.1.3 writes it. */
+        private String ownName() {
+            try {
+                InetAddress host = InetAddress.getLocalHost();
+                String name = host.getCanonicalHostName();
+                return name.equals(host.getHostAddress()) ? literal(host) : name;
+            } catch (UnknownHostException e) {
+                return literal(getLocalAddress());
+            }
+        }
+
+        private static String literal(InetAddress host) {
+            String address = host.getHostAddress().replaceAll("%.*", "");
+            return (host instanceof Inet6Address ? "[IPv6:" : "[") + address + "]";
+        }
+
+        /** In a way that the answer to the greeting offers; a server that offers none is told no password. */
+        private boolean signIn() throws IOException, GeneralSecurityException {
+            List<String> ways = new ArrayList<>();
+            for (String line : getReplyStrings()) {
+                String offer = line.toUpperCase(Locale.ROOT);
+                if (offer.matches("250[ -]AUTH[ =].*")) {
+                    ways.addAll(List.of(offer.split("[ =]")));
+                }
+            }
+            if (password.isEmpty() || ways.isEmpty()) {
+                return true;
+            }
+            if (ways.contains("LOGIN")) {
+                return auth(AUTH_METHOD.LOGIN, settings.user(), password.get());
+            }
+            // With the initial response of RFC 4954, which auth() does not send.
+            byte[] both = ("\0" + settings.user() + "\0" + password.get()).getBytes(StandardCharsets.UTF_8);
+            String response = Base64.getEncoder().encodeToString(both);
+            return ways.contains("PLAIN") && SMTPReply.isPositiveCompletion(sendCommand("AUTH PLAIN", response));
+        }
+
+        private boolean transmit(String mail) throws IOException {
+            Writer out = sendMessageData();
+            if (out == null) {
+                return false;
+            }
+            textBegun = true;
+            CompletableFuture<Void> written = new CompletableFuture<>();
+            if (millis > 0) { // a socket's own time-out is for reading only
+                written.orTimeout(millis, TimeUnit.MILLISECONDS).exceptionally(late -> cut());
+            }
+            try {
+                out.write(mail);
+                out.close(); // the final dot, which must not follow half a text
+            } finally {
+                written.complete(null);
+            }
+            return completePendingCommand();
+        }
+
+        private Void cut() {
+            IOUtils.closeQuietly(plain);
+            return null;
+        }
+
+        /** Waits for no answer. */
+        private void leave() {
+            try {
+                setSoTimeout(1);
+                quit();
+                disconnect();
+            } catch (IOException ignored) {
+                // a failed goodbye takes nothing back
+            }
+        }
+
+        /** Once the text is on its way, only the server's own no says that it was not taken (RFC 1047). */
+        private Outcome failed(String how) {
+            int reply = getReplyCode(); // the last that was heard
+            Outcome outcome = switch (reply / 100) {
+                case 5 -> senderTaken && reply != SIGN_IN_FIRST ? Outcome.REFUSED : Outcome.NOT_NOW;
+                case 4 -> Outcome.NOT_NOW;
+                default -> textBegun ? Outcome.UNKNOWN : Outcome.NOT_NOW;
+            };
+            // What a server says quotes the address.
+            LOG.warn("A notice did not reach {}: {}, {}, last reply {}", settings.host(), outcome, how, reply);
+            return outcome;
         }
     }
 }

@@ -1,0 +1,121 @@
+package org.chancery.console.notices;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Writes one sender's plain-text messages (RFC 5322), in ASCII. Nothing it is given can begin a header. */
+final class MailWriter {
+
+    private static final String CRLF = "\r\n";
+    private static final String ATOM = "[\\w!#$%&'*+/=?^`{|}~-]+";
+    private static final String DOT_ATOM = ATOM + "(?:\\." + ATOM + ")*";
+    private static final Pattern ID = Pattern.compile(DOT_ATOM);
+    private static final Pattern MAILBOX = Pattern.compile(DOT_ATOM + "@[A-Za-z0-9-]+(?:\\.[A-Za-z0-9-]+)*");
+    private static final Pattern NAMED = Pattern.compile("(?:\"(.*)\"|([^\"<>@]*))\\s*<(.*)>");
+    private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9 ]{1,60}");
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE, d MMM yyyy HH:mm:ss Z", Locale.US);
+
+    /** RFC 5321, 4.5.3.1.3. */
+    private static final int LONGEST_ADDRESS = 254;
+
+    /** So many keep an encoded word, with the header's name before it, within RFC 2047's 76 characters. */
+    private static final int BYTES_IN_A_WORD = 39;
+
+    private final String sender;
+    private final String name;
+
+    /** @param from an address, or a name and an address in angle brackets */
+    MailWriter(String from) {
+        Matcher named = NAMED.matcher(from.strip());
+        if (named.matches()) {
+            String quoted = named.group(1);
+            this.name = quoted == null ? named.group(2).strip() : quoted.replaceAll("\\\\(.)", "$1");
+            this.sender = named.group(3).strip();
+        } else {
+            this.name = "";
+            this.sender = from.strip();
+        }
+        if (!isMailbox(sender)) {
+            throw new IllegalArgumentException("chancery.mail.from is no address: " + from);
+        }
+    }
+
+    /** One mailbox in a domain with a dot, and nothing else: no name, no list, no line of another header. */
+    static boolean isRecipient(String address) {
+        return isMailbox(address) && address.lastIndexOf('.') > address.indexOf('@');
+    }
+
+    private static boolean isMailbox(String address) {
+        return address.length() <= LONGEST_ADDRESS && MAILBOX.matcher(address).matches();
+    }
+
+    /** The address alone. */
+    String sender() {
+        return sender;
+    }
+
+    /**
+     * @param id with the sender's domain, the Message-ID
+     * @throws IllegalArgumentException if id or recipient cannot stand in a header
+     */
+    String write(String id, String to, Instant at, Locale language, String subject, String text) {
+        if (!ID.matcher(id).matches() || !isRecipient(to)) {
+            throw new IllegalArgumentException("id or recipient cannot stand in a header");
+        }
+        byte[] body = utf8(text.replaceAll("\\R", CRLF));
+        List<String> lines = List.of(
+                "Date: " + DATE.format(at.atOffset(ZoneOffset.UTC)),
+                "From: " + from(),
+                "To: " + to,
+                "Message-ID: <" + id + sender.substring(sender.indexOf('@')) + ">",
+                "Subject: " + encoded(subject),
+                "MIME-Version: 1.0",
+                "Content-Type: text/plain; charset=UTF-8",
+                "Content-Transfer-Encoding: base64",
+                "Content-Language: " + language.toLanguageTag(),
+                "Auto-Submitted: auto-generated", // RFC 3834: no absence note answers it
+                "",
+                Base64.getMimeEncoder().encodeToString(body));
+        return String.join(CRLF, lines) + CRLF;
+    }
+
+    private String from() {
+        if (name.isEmpty()) {
+            return sender;
+        }
+        String phrase = PLAIN_NAME.matcher(name).matches() ? name : encoded(name);
+        return phrase + CRLF + " <" + sender + ">";
+    }
+
+    /** RFC 2047: a word on each line, and no character divided between two. */
+    private static String encoded(String text) {
+        List<String> words = new ArrayList<>();
+        String word = "";
+        for (int point : text.codePoints().toArray()) {
+            String next = Character.isISOControl(point) ? " " : Character.toString(point);
+            if (utf8(word + next).length > BYTES_IN_A_WORD) {
+                words.add(encodedWord(word));
+                word = "";
+            }
+            word += next;
+        }
+        words.add(encodedWord(word));
+        return String.join(CRLF + " ", words);
+    }
+
+    private static String encodedWord(String text) {
+        return "=?UTF-8?B?" + Base64.getEncoder().encodeToString(utf8(text)) + "?=";
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}
