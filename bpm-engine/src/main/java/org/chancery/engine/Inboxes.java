@@ -22,6 +22,9 @@ public interface Inboxes {
     /** Of a saved filter's name, in characters. */
     int LONGEST_NAME = 60;
 
+    /** As many cases as a search answers with. */
+    int MOST_FOUND = 20;
+
     /** @param offset how many rows come before the page */
     Page page(Actor actor, Filter filter, Sort sort, int offset, int limit);
 
@@ -33,6 +36,15 @@ public interface Inboxes {
 
     /** Those of these tasks that are open and this person's to see, in no order. */
     List<Row> rows(Actor actor, Set<String> taskIds);
+
+    /**
+     * Cases that this person may open, ended ones and those that lie with others too, newest first: by their number, the
+     * id of their process instance or of a task, or the whole of a public text field that this person may know of. Never
+     * by a personal field. Blanks, hyphens, case and width of letters do not count.
+     *
+     * @return at most {@link #MOST_FOUND}, from among the newest 500 of each shard that have the text
+     */
+    List<Cases.Summary> cases(Actor actor, String search);
 
     /** What this person's tasks can be filtered and sorted by at present. */
     Choices choices(Actor actor);

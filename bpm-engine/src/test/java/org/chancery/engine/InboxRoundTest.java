@@ -60,7 +60,7 @@ class InboxRoundTest {
                 new Transactions((ProcessEngineConfigurationImpl) operaton.getProcessEngineConfiguration());
         DeployedFiles files = new DeployedFiles(operaton.getRepositoryService());
         InboxDesk desk =
-                new InboxDesk(operaton, transactions, watched, node.keys, files, null, null, Clock.systemUTC());
+                new InboxDesk(operaton, transactions, watched, node.keys, files, null, null, null, Clock.systemUTC());
         desk.ids(AMR_LI, ALL);
         return desk;
     }

@@ -32,6 +32,7 @@ import org.chancery.engine.Inboxes.Sort;
 import org.chancery.engine.Inboxes.Urgency;
 import org.chancery.engine.Inboxes.Value;
 import org.chancery.engine.Inboxes.Whose;
+import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.casework.Workbench;
@@ -85,9 +86,13 @@ class InboxesTest {
         return ((EngineNode) engine).processEngine();
     }
 
+    private static Transactions transactions() {
+        return new Transactions((ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration());
+    }
+
     /** As the legal clock writes it. */
     private static void note(String number, String column) {
-        new Transactions((ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration())
+        transactions()
                 .run(connection ->
                         Sql.change(connection, "update CH_CASE set " + column + " = ? where NUMBER_ = ?", 1L, number));
     }
@@ -272,6 +277,75 @@ class InboxesTest {
         for (String hidden : List.of("430102198809120125", "阿依古丽", "shady")) {
             assertThat(titles(TAX_ZHAO, here.searching(hidden))).as(hidden).isEmpty();
         }
+    }
+
+    private static List<String> cases(Actor actor, String search) {
+        return inboxes().cases(actor, search).stream().map(Cases.Summary::number).toList();
+    }
+
+    @Test
+    void aSearchFindsCasesThatLieElsewhereOrHaveEndedForThoseWhoMayOpenThem() {
+        String number = file("31", "博格达 Mills", Map.of("address", "友好路7号", "citizen", "110101198001010010"));
+        String task = ListedPermits.task(engine, AMR_LI, number);
+        assertThat(cases(AMR_LI, "友好路7号")).containsExactly(number);
+        for (String typed : List.of(number, task, "友好路7号")) {
+            assertThat(cases(TAX_ZHAO, typed)).as("before it has come to them").isEmpty();
+        }
+
+        engine.tasks().complete(AMR_LI, task, Map.of("licence", "91650100MA7WK3TX1R", "doubt", "forged lease"));
+        assertThat(cases(AMR_LI, number)).containsExactly(number);
+        engine.tasks().complete(TAX_ZHAO, ListedPermits.task(engine, TAX_ZHAO, number), Map.of());
+
+        assertThat(engine.cases().view(AMR_LI, number).summary().ended()).isPresent();
+        for (String typed : List.of(
+                " " + number.toLowerCase(Locale.ROOT).replace("-", "") + "\u200b\n",
+                " " + task + "\u00a0",
+                "博格达mills",
+                "友好路７号",
+                "9165 0100 ma7w k3tx 1r")) {
+            assertThat(cases(AMR_LI, typed)).as(typed).containsExactly(number);
+            assertThat(cases(TAX_ZHAO, typed)).as(typed).containsExactly(number);
+        }
+        assertThat(cases(AMR_LI, "forged lease")).containsExactly(number);
+        assertThat(cases(TAX_ZHAO, "forged lease")).as("another department's").isEmpty();
+        assertThat(cases(AMR_LI, "110101198001010010")).as("personal").isEmpty();
+        assertThat(cases(AMR_LI, " - ")).isEmpty();
+    }
+
+    @Test
+    void aCaseIsFoundByWhatItSaysNow() {
+        String number = file("32", "moved", Map.of("address", "旧街1号"));
+        String root = operaton()
+                .getRuntimeService()
+                .createProcessInstanceQuery()
+                .processInstanceBusinessKey(number)
+                .singleResult()
+                .getId();
+        String far = "新街".repeat(400);
+
+        operaton().getRuntimeService().setVariable(root, "address", far);
+        assertThat(cases(AMR_LI, "旧街1号")).isEmpty();
+        assertThat(cases(AMR_LI, far)).containsExactly(number);
+
+        operaton().getRuntimeService().setVariable(root, "address", null);
+        assertThat(cases(AMR_LI, far)).isEmpty();
+        assertThat(cases(AMR_LI, root)).containsExactly(number);
+    }
+
+    @Test
+    void theLeaderMakesTheCasesOfTheLastReleaseFindable() throws InterruptedException {
+        String number = file("33", "from before", Map.of("address", "老巷3号"));
+        engine.tasks().complete(AMR_LI, ListedPermits.task(engine, AMR_LI, number), Map.of("licence", "L-33"));
+        engine.tasks().complete(TAX_ZHAO, ListedPermits.task(engine, TAX_ZHAO, number), Map.of());
+        transactions().run(connection -> {
+            String root = new CaseTable(connection).byNumber(number).orElseThrow().rootId();
+            assertThat(Sql.change(connection, "delete from CH_TERM where ROOT_ID_ = ?", root))
+                    .isPositive();
+            return Sql.change(connection, "update CH_CASE set INDEXED_ = null where NUMBER_ = ?", number);
+        });
+
+        LicenceNode.until("its texts are entered", () -> !cases(AMR_LI, "老巷3号").isEmpty());
+        assertThat(cases(TAX_ZHAO, "l33")).containsExactly(number);
     }
 
     @Test

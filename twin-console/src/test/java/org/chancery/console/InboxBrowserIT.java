@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
@@ -112,6 +113,7 @@ class InboxBrowserIT {
         colleague.keyboard().press("Enter");
         lists(colleague, TAMARISK);
         assertThat(colleague.locator(".task-list input")).not().isChecked();
+        assertThat(colleague.locator("#inbox-cases a")).hasAttribute("href", Pattern.compile("cases/" + tamarisk));
     }
 
     @Test

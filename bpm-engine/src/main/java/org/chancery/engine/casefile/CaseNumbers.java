@@ -4,8 +4,12 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Case numbers: service, day, and six letters or digits drawn by chance, e.g. {@code EST-20261123-7F3K2Q}. People read
@@ -16,6 +20,9 @@ public final class CaseNumbers {
 
     private static final String LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ";
     private static final int DRAWN = 6;
+    private static final int LONGEST_SERVICE = 20;
+    private static final Pattern AFTER_SERVICE =
+            Pattern.compile("(\\d{8})([" + LETTERS + "]{" + DRAWN + "})([A-Z0-9]*)");
 
     private final SecureRandom chance = new SecureRandom();
     private final Clock clock;
@@ -30,6 +37,20 @@ public final class CaseNumbers {
         this.clock = clock;
     }
 
+    /** The numbers that letters and digits may stand for once their hyphens were left out; mostly one, or none. */
+    public static List<String> readings(String bare) {
+        String text = bare.toUpperCase(Locale.ROOT);
+        List<String> numbers = new ArrayList<>();
+        Matcher parts = AFTER_SERVICE.matcher(text);
+        for (int at = 0; at <= Math.min(text.length(), LONGEST_SERVICE); at++) {
+            if (parts.region(at, text.length()).matches()) {
+                String shard = parts.group(3).isEmpty() ? "" : "-" + parts.group(3);
+                numbers.add(text.substring(0, at) + "-" + parts.group(1) + "-" + parts.group(2) + shard);
+            }
+        }
+        return numbers;
+    }
+
     /** @param taken whether a case has this number already */
     public String next(String service, Predicate<String> taken) {
         String prefix = service.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "");
@@ -38,7 +59,7 @@ public final class CaseNumbers {
         do {
             StringBuilder drawn = new StringBuilder();
             chance.ints(DRAWN, 0, LETTERS.length()).forEach(at -> drawn.append(LETTERS.charAt(at)));
-            number = prefix.substring(0, Math.min(prefix.length(), 20)) + "-" + day + "-" + drawn + suffix;
+            number = prefix.substring(0, Math.min(prefix.length(), LONGEST_SERVICE)) + "-" + day + "-" + drawn + suffix;
         } while (taken.test(number));
         return number;
     }

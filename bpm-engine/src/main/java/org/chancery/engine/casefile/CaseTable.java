@@ -17,6 +17,9 @@ import org.chancery.engine.image.SchemaVersions;
 /** The table {@code CH_CASE}. Every write names its row by primary key, so that its row image follows from it. */
 public final class CaseTable {
 
+    /** The version of the schema from which on the texts of a case are kept for the search as they are entered. */
+    public static final int INDEXED_SINCE = 3;
+
     private static final int LONGEST_JURISDICTION = 64;
 
     private final Connection connection;
@@ -46,6 +49,14 @@ public final class CaseTable {
                 file.statutoryAt(),
                 file.idempotencyKey(),
                 file.filedContent());
+        if (VersionInForce.of(connection) >= INDEXED_SINCE) {
+            indexed(file.number());
+        }
+    }
+
+    /** Notes that no text of the case is left to be entered for the search. */
+    public void indexed(String number) {
+        Sql.change(connection, "update CH_CASE set INDEXED_ = ? where NUMBER_ = ?", 1, number);
     }
 
     public void root(String number, String rootId) {

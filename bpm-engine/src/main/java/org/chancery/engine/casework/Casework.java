@@ -30,6 +30,7 @@ import org.chancery.engine.erasure.ErasureDesk;
 import org.chancery.engine.erasure.Unfinished;
 import org.chancery.engine.form.FormInput;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.inbox.CaseTerms;
 import org.chancery.engine.membership.NodeDesk;
 import org.chancery.engine.membership.SingleNode;
 import org.chancery.engine.membership.Upgrades;
@@ -57,6 +58,7 @@ import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.cfg.ProcessEnginePlugin;
+import org.operaton.bpm.engine.impl.history.handler.HistoryEventHandler;
 
 /**
  * All that stands above Operaton on a node: what it may run, what each person may do, and the faces of models, cases
@@ -68,6 +70,7 @@ public final class Casework {
     private final PersonKeys keys;
     private final OwnShard shard;
     private final Map<Object, Object> works;
+    private final CaseTerms terms;
 
     /** The faces over one engine. */
     public record Faces(Desks desks, Rounds rounds, Runnable deployServices, DeployedModels models) {}
@@ -82,6 +85,7 @@ public final class Casework {
         this.config = config;
         this.keys = keys;
         this.works = works();
+        this.terms = new CaseTerms(config.clock());
     }
 
     private Map<Object, Object> works() {
@@ -134,6 +138,9 @@ public final class Casework {
         listeners.add(new DraftEnds());
         engine.setCustomPreBPMNParseListeners(listeners);
         engine.setCustomSessionFactories(List.of(DutySession.factory(shard, config.clock())));
+        List<HistoryEventHandler> handlers = new ArrayList<>(engine.getCustomHistoryEventHandlers());
+        handlers.add(terms);
+        engine.setCustomHistoryEventHandlers(handlers);
 
         ModelCheck check = new ModelCheck(workNames(), config.checks().keySet());
         engine.setCustomPreDeployers(List.of(new DeploymentGuard(check)));
@@ -181,6 +188,7 @@ public final class Casework {
                 shard.isMain() ? new GroupKeyRecords(transactions, ledger) : shard::adoptModels,
                 new StateHashRecords(transactions, reached),
                 new PostRound(shard, transactions, engine.getRuntimeService(), models.files(), config.clock()),
+                terms.open(transactions, models.files()),
                 ledgers));
         config.recordKey().ifPresent(key -> rounds.add(new NodeKeyRecords(transactions, config.nodeId(), key)));
         Seals seals = new SealDesk(transactions, rights, ledger, opening, opinion, new PublicGround(keys));

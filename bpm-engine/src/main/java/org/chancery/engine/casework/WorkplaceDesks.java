@@ -72,8 +72,8 @@ record WorkplaceDesks(
     }
 
     private Inboxes inboxes() {
-        InboxDesk desk =
-                new InboxDesk(engine, transactions, ledger, keys, models.files(), tasks, duties(), config.clock());
+        InboxDesk desk = new InboxDesk(
+                engine, transactions, ledger, keys, models.files(), tasks, duties(), rights, config.clock());
         rounds.add(desk::prepare);
         return desk;
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Cases;
 import org.chancery.engine.Duties;
 import org.chancery.engine.Inboxes;
 import org.chancery.engine.casefile.Transactions;
@@ -16,6 +17,7 @@ import org.chancery.engine.gate.Gate;
 import org.chancery.engine.gate.GatedDataSource;
 import org.chancery.engine.inbox.Piles.Pile;
 import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.rights.CaseRights;
 import org.chancery.engine.task.Standing;
 import org.chancery.engine.task.TaskDesk;
 import org.chancery.engine.task.TaskRights;
@@ -34,6 +36,7 @@ public final class InboxDesk implements Inboxes {
     private final OpenTasks open;
     private final PersonMarks marks;
     private final Offers offers;
+    private final CaseSearch cases;
     private final Moves moves;
     private final SavedFilters filters;
 
@@ -45,6 +48,7 @@ public final class InboxDesk implements Inboxes {
             DeployedFiles files,
             TaskDesk tasks,
             Duties duties,
+            CaseRights rights,
             InstantSource clock) {
         Layouts layouts = new Layouts(files);
         Optional<Gate> gate = engine.getProcessEngineConfiguration().getDataSource() instanceof GatedDataSource gated
@@ -55,6 +59,7 @@ public final class InboxDesk implements Inboxes {
         this.open = new OpenTasks(transactions, ledger, gate, new TaskReader(layouts));
         this.marks = new PersonMarks(transactions, keys, layouts);
         this.offers = new Offers(layouts);
+        this.cases = new CaseSearch(transactions, rights);
         this.moves = new Moves(tasks, duties);
         this.filters = new SavedFilters(transactions, keys, clock);
     }
@@ -90,6 +95,11 @@ public final class InboxDesk implements Inboxes {
         return sight(actor, piles -> piles.of(taskIds))
                 .page(Filter.of(Whose.GROUPS), Sort.URGENCY, 0, taskIds.size())
                 .rows();
+    }
+
+    @Override
+    public List<Cases.Summary> cases(Actor actor, String search) {
+        return cases.find(actor, search);
     }
 
     @Override

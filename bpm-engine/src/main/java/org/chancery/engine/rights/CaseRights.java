@@ -70,16 +70,21 @@ public final class CaseRights {
 
     /** @return empty if this person may not know of the case */
     public Optional<Sight> sight(Actor actor, CaseFile file, CaseTable cases) {
-        if (actor.personId().equals(file.applicant())) {
-            return Optional.of(new Sight(true, Set.of(), Optional.empty()));
+        return publicSight(actor, file, cases)
+                .map(sight -> sight.whole() || sight.open().isEmpty() && !worked(actor, file, cases)
+                        ? sight
+                        : new Sight(false, shownByOpenTasks(actor, file), sight.open()));
+    }
+
+    /** The same without the personal fields that open tasks show, which take longest to find. */
+    public Optional<Sight> publicSight(Actor actor, CaseFile file, CaseTable cases) {
+        boolean own = actor.personId().equals(file.applicant());
+        if (own || seesAll(actor)) {
+            return Optional.of(new Sight(own, Set.of(), Optional.empty()));
         }
-        if (seesAll(actor)) {
-            Set<String> own = worked(actor, file, cases) ? shownByOpenTasks(actor, file) : Set.of();
-            return Optional.of(new Sight(false, own, Optional.empty()));
-        }
-        return worked(actor, file, cases)
-                ? Optional.of(new Sight(
-                        false, shownByOpenTasks(actor, file), Optional.of(concern(groups(actor, file, cases), file))))
+        Set<String> groups = groups(actor, file, cases);
+        return cases.worked(file.rootId(), groups)
+                ? Optional.of(new Sight(false, Set.of(), Optional.of(concern(groups, file))))
                 : Optional.empty();
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Cases.Summary;
 import org.chancery.engine.Inboxes;
 
 /** The inboxes of all shards as one. Saved filters and options belong to no case, and lie in the main shard. */
@@ -51,6 +52,14 @@ public record RoutedInboxes(RunningShards shards) implements Inboxes {
     @Override
     public List<Row> rows(Actor actor, Set<String> taskIds) {
         return all().flatMap(shard -> shard.rows(actor, taskIds).stream()).toList();
+    }
+
+    @Override
+    public List<Summary> cases(Actor actor, String search) {
+        return all().flatMap(shard -> shard.cases(actor, search).stream())
+                .sorted(Comparator.comparing(Summary::started).reversed())
+                .limit(MOST_FOUND)
+                .toList();
     }
 
     @Override

@@ -53,6 +53,7 @@ public class InboxView extends Screen implements BeforeEnterObserver {
     private final boolean staff = isStaff();
     private final InboxTools tools;
     private final TaskList list;
+    private final FoundCases cases;
     private final Div said = new Div();
     private final Div detail = new Div();
     private final RouterLink back;
@@ -79,9 +80,10 @@ public class InboxView extends Screen implements BeforeEnterObserver {
         tools = new InboxTools(inboxes, words, refusals, this::go);
         tools.setVisible(staff);
         list = new TaskList(inboxes, words, panels, staff, new OfList());
+        cases = new FoundCases(inboxes, words);
         back = address.link(t("inbox.back"));
         back.addClassName("back");
-        Div left = new Div(tools, list);
+        Div left = new Div(tools, list, cases);
         left.addClassNames("inbox-list", "dense");
         Div right = new Div(back, detail);
         right.addClassName("inbox-detail");
@@ -167,6 +169,7 @@ public class InboxView extends Screen implements BeforeEnterObserver {
     private void listAnew() {
         choices = inboxes.choices(SignedIn.actor());
         address = list.list(address, choices.columns());
+        cases.show(address.filter().search());
         if (staff) {
             tools.show(address, choices);
         }

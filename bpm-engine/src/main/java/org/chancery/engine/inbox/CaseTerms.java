@@ -1,0 +1,139 @@
+package org.chancery.engine.inbox;
+
+import java.sql.Connection;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.gate.VersionInForce;
+import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.model.ProcessFile;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.history.event.HistoricVariableUpdateEventEntity;
+import org.operaton.bpm.engine.impl.history.event.HistoryEvent;
+import org.operaton.bpm.engine.impl.history.event.HistoryEventTypes;
+import org.operaton.bpm.engine.impl.history.handler.HistoryEventHandler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the {@link TermTable} in step with the public text fields of cases: in the transaction that changes one, by
+ * whatever way in, and in the leader's rounds for the cases of earlier releases. For any thread.
+ */
+public final class CaseTerms implements HistoryEventHandler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CaseTerms.class);
+
+    /** Older cases to a record, and to a round. */
+    private static final int AT_A_TIME = 250;
+
+    private final InstantSource clock;
+    private final Map<String, Set<String>> fields = new ConcurrentHashMap<>();
+    private volatile DeployedFiles files;
+
+    public CaseTerms(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /**
+     * To be called once the engine that tells it of changes is built, and before that runs a process.
+     *
+     * @return the round that enters older cases; with none left it is one look into an index
+     */
+    public Runnable open(Transactions transactions, DeployedFiles deployed) {
+        files = deployed;
+        return () -> transactions.run(this::enterOlder);
+    }
+
+    @Override
+    public void handleEvents(List<HistoryEvent> events) {
+        events.forEach(this::handleEvent);
+    }
+
+    @Override
+    public void handleEvent(HistoryEvent event) {
+        if (event instanceof HistoricVariableUpdateEventEntity variable
+                && changesTextOfRoot(variable)
+                && fields(variable.getProcessDefinitionId()).contains(variable.getVariableName())) {
+            Connection connection = Transactions.connection(Context.getCommandContext());
+            if (VersionInForce.of(connection) >= CaseTable.INDEXED_SINCE) {
+                TermTable terms = new TermTable(connection);
+                String root = variable.getExecutionId();
+                terms.put(
+                        root,
+                        variable.getVariableName(),
+                        text(variable),
+                        terms.lock(root).orElseGet(clock::instant));
+            }
+        }
+    }
+
+    private static boolean changesTextOfRoot(HistoricVariableUpdateEventEntity variable) {
+        boolean changes = variable.isEventOfType(HistoryEventTypes.VARIABLE_INSTANCE_UPDATE)
+                || variable.isEventOfType(HistoryEventTypes.VARIABLE_INSTANCE_CREATE)
+                        && !text(variable).isEmpty();
+        return changes
+                && variable.getProcessDefinitionId() != null
+                && Objects.requireNonNullElse(variable.getRootProcessInstanceId(), variable.getProcessInstanceId())
+                        .equals(variable.getExecutionId());
+    }
+
+    private static String text(HistoricVariableUpdateEventEntity variable) {
+        return "string".equals(variable.getSerializerName())
+                ? Objects.requireNonNullElse(variable.getTextValue(), "")
+                : "";
+    }
+
+    private int enterOlder(Connection connection) {
+        if (VersionInForce.of(connection) < CaseTable.INDEXED_SINCE) {
+            return 0;
+        }
+        TermTable terms = new TermTable(connection);
+        CaseTable cases = new CaseTable(connection);
+        List<String> missing = terms.missing(AT_A_TIME);
+        for (String number : missing) {
+            cases.indexed(number); // first: nobody changes a text of it from then on
+            CaseFile file = cases.byNumber(number).orElseThrow();
+            Set<String> searched = fields(file.definitionId());
+            terms.texts(file.rootId()).forEach((name, text) -> {
+                if (searched.contains(name)) {
+                    terms.put(file.rootId(), name, text, file.startedAt());
+                }
+            });
+        }
+        return missing.size();
+    }
+
+    /** Keys of the public text fields of all forms of a process. */
+    private Set<String> fields(String definitionId) {
+        try {
+            Set<String> known = fields.get(definitionId);
+            if (known == null) {
+                known = read(definitionId);
+                fields.put(definitionId, known);
+            }
+            return known;
+        } catch (EngineException.NotFound | EngineException.Failed e) { // which must stop no case and no round
+            LOG.warn("The forms of {} cannot be read; its cases are found by their number only", definitionId, e);
+            return Set.of();
+        }
+    }
+
+    private Set<String> read(String definitionId) {
+        ProcessFile process = files.process(definitionId);
+        return Stream.concat(process.startForm().stream(), process.taskForms().values().stream())
+                .flatMap(form -> files.form(definitionId, form).fields().stream())
+                .filter(field -> field.kind() == FormField.Kind.TEXT && !field.personal())
+                .map(FormField::key)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}
