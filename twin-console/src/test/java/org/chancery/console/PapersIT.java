@@ -106,12 +106,12 @@ class PapersIT {
 
     private void theColleagueIsTold() {
         Page colleague = office.person("registrar2");
-        assertThat(colleague.locator(".unread-mentions")).hasText("1 条未读");
+        assertThat(colleague.locator(".unread-count")).hasText("1 条未读");
         colleague.locator(".navigation a[href=mentions]").press("Enter");
         assertThat(colleague.locator(".mentions li")).containsText(NOTE);
         gallery.look(colleague, "papers-mentions", "zh-CN");
         colleague.locator(".mentions .link").press("Enter");
-        assertThat(colleague.locator(".unread-mentions")).isHidden();
+        assertThat(colleague.locator(".unread-count")).isHidden();
         colleague.locator(".mentions a").press("Enter");
         assertThat(colleague.locator(".case-papers .comment-text")).containsText(NOTE);
         gallery.look(colleague, "papers-case", "zh-CN");

@@ -1,19 +1,13 @@
 package org.chancery.engine.casefile;
 
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.sql.Connection;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.chancery.engine.gate.Digests;
 
 /** Which leaves of the ledger tell of a case, from the rows that the gate writes beside every transaction. */
 public final class CaseLeaves {
 
-    private static final int PSEUDONYM_LENGTH = 16;
 
     private final Connection connection;
 
@@ -64,17 +58,6 @@ public final class CaseLeaves {
                         rootId)
                 .stream()
                 .findFirst()
-                .map(found -> pseudonym(found.salt(), found.number()));
-    }
-
-    private static String pseudonym(byte[] salt, String number) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(salt, "HmacSHA256"));
-            byte[] hash = mac.doFinal(number.getBytes(StandardCharsets.UTF_8));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(hash, PSEUDONYM_LENGTH));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
-        }
+                .map(found -> Digests.pseudonym(found.salt(), found.number()));
     }
 }

@@ -1,12 +1,10 @@
 package org.chancery.engine.casefile;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Base64;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.chancery.engine.form.FormField;
+import org.chancery.engine.hash.Sha256;
 
 /**
  * The ids under which the person keys know the persons of one case. The applicant goes by their own person id, which
@@ -41,13 +39,7 @@ public record CasePersons(String applicant, String idempotencyKey) {
     }
 
     private String pseudonym(String subject) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(idempotencyKey.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-            byte[] pseudonym = mac.doFinal(("person\0" + subject).getBytes(StandardCharsets.UTF_8));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(pseudonym, LENGTH));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
-        }
+        byte[] pseudonym = Sha256.hmac(idempotencyKey.getBytes(StandardCharsets.UTF_8), "person\0" + subject);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(pseudonym, LENGTH));
     }
 }

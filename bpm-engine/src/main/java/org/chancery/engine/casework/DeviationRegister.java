@@ -4,18 +4,16 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Seals.Person;
 import org.chancery.engine.Seals.Place;
+import org.chancery.engine.gate.Digests;
 import org.chancery.engine.register.RegisterTables;
 
 /**
@@ -95,13 +93,7 @@ final class DeviationRegister {
     }
 
     private String key(Place deviation, String name) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8));
-            return caseNumber + " " + deviation.leaf() + " "
-                    + Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return caseNumber + " " + deviation.leaf() + " " + Digests.hash(name.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String write(Person by, String name, String value) {

@@ -4,16 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.gate.Digests;
+import org.chancery.engine.hash.Sha256;
 
 /**
  * By what a repeated filing is known, and that it is the same one. The caller's key is kept as a hash, so that neither
@@ -49,12 +46,12 @@ public final class OnceOnly {
 
     /** SHA-256 of the applicant and the caller's key, hexadecimal. */
     String key() {
-        return hex(Digests.sha256().digest(secret));
+        return hex(Sha256.of(secret));
     }
 
     /** The {@link #key()} of whatever this applicant files under the given one. */
     public static String key(Actor actor, String given) {
-        return hex(Digests.sha256().digest(secret(actor, given)));
+        return hex(Sha256.of(secret(actor, given)));
     }
 
     private static byte[] secret(Actor actor, String given) {
@@ -67,16 +64,11 @@ public final class OnceOnly {
      * @param persons the key of each person of whom the form tells, by id
      */
     String content(SortedMap<String, byte[]> persons) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-            for (byte[] key : persons.values()) {
-                mac.init(new SecretKeySpec(mac.doFinal(key), "HmacSHA256"));
-            }
-            return hex(mac.doFinal(filing));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
+        byte[] chained = secret;
+        for (byte[] key : persons.values()) {
+            chained = Sha256.hmac(chained, key);
         }
+        return hex(Sha256.hmac(chained, filing));
     }
 
     private static String hex(byte[] bytes) {

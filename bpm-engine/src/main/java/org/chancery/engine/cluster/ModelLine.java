@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.chancery.engine.gate.Digests;
+import org.chancery.engine.hash.Sha256;
 import org.chancery.ledger.Judges;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Members;
@@ -90,6 +90,6 @@ public final class ModelLine implements Judges.Models {
     private static String hash(byte[] file) {
         return Base64.getUrlEncoder()
                 .withoutPadding()
-                .encodeToString(Digests.sha256().digest(file));
+                .encodeToString(Sha256.of(file));
     }
 }

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.UUID;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.hash.Sha256;
 
 /**
  * Commitments to named values, of which any may later be shown without the others: SHA-256 of salt, name, a zero byte
@@ -28,7 +29,7 @@ final class Commitments {
      * @return HMAC-SHA-256 of 'set', a zero byte and the record's id as it stands in the record, under the case's salt, 16 bytes
      */
     static byte[] seed(byte[] caseSalt, UUID record) {
-        return Arrays.copyOf(Digests.hmac(caseSalt, "set\0" + RecordId.text(record)), SALT_LENGTH);
+        return Arrays.copyOf(Sha256.hmac(caseSalt, "set\0" + RecordId.text(record)), SALT_LENGTH);
     }
 
     /**
@@ -36,7 +37,7 @@ final class Commitments {
      * @return the commitment, base64url
      */
     static String of(byte[] seed, int transition, String name, String value) {
-        MessageDigest commitment = Digests.sha256();
+        MessageDigest commitment = Sha256.digest();
         commitment.update(salt(seed, transition, name));
         commitment.update(utf8(name));
         commitment.update((byte) 0);
@@ -44,7 +45,7 @@ final class Commitments {
     }
 
     static byte[] salt(byte[] seed, int transition, String name) {
-        return Arrays.copyOf(Digests.hmac(seed, transition + "\0" + name), SALT_LENGTH);
+        return Arrays.copyOf(Sha256.hmac(seed, transition + "\0" + name), SALT_LENGTH);
     }
 
     private static byte[] utf8(String text) {

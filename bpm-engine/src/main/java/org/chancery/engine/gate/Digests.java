@@ -1,13 +1,8 @@
 package org.chancery.engine.gate;
 
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.chancery.engine.hash.Sha256;
 
 /** The hashes that stand in records, all base64url without padding (RFC 4648 §5). */
 public final class Digests {
@@ -24,12 +19,12 @@ public final class Digests {
 
     /** SHA-256. */
     public static String hash(byte[] bytes) {
-        return text(sha256().digest(bytes));
+        return text(Sha256.of(bytes));
     }
 
     /** Pseudonym of a case: HMAC-SHA-256 of its number under its salt, 16 bytes. */
-    static String pseudonym(byte[] salt, String caseNumber) {
-        return text(Arrays.copyOf(hmac(salt, caseNumber), NAME_LENGTH));
+    public static String pseudonym(byte[] salt, String caseNumber) {
+        return text(Arrays.copyOf(Sha256.hmac(salt, caseNumber), NAME_LENGTH));
     }
 
     /**
@@ -37,7 +32,7 @@ public final class Digests {
      * salt, 16 bytes. Two cases cannot be linked by it.
      */
     public static String personKey(byte[] salt, String personId) {
-        return text(Arrays.copyOf(hmac(salt, "person\0" + personId), NAME_LENGTH));
+        return text(Arrays.copyOf(Sha256.hmac(salt, "person\0" + personId), NAME_LENGTH));
     }
 
     /**
@@ -45,28 +40,10 @@ public final class Digests {
      * the case's salt, 6 bytes.
      */
     static String visit(byte[] salt, String activityInstance) {
-        return text(Arrays.copyOf(hmac(salt, "visit\0" + activityInstance), TAG_LENGTH));
+        return text(Arrays.copyOf(Sha256.hmac(salt, "visit\0" + activityInstance), TAG_LENGTH));
     }
 
     static String text(byte[] bytes) {
         return URL.encodeToString(bytes);
-    }
-
-    static byte[] hmac(byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
-        }
-    }
-
-    public static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

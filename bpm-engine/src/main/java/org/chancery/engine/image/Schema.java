@@ -1,8 +1,5 @@
 package org.chancery.engine.image;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -20,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.chancery.engine.hash.Sha256;
 
 /**
  * The gated tables of a database, numbered alike on every node and every database product. Tables whose names begin
@@ -183,15 +181,7 @@ public final class Schema {
         if (version > SchemaVersions.FIRST) {
             text.append(SchemaVersions.SHIPPED.hash(version)); // it may add no column at all
         }
-        return Arrays.copyOf(sha256(text.toString()), FINGERPRINT_LENGTH);
-    }
-
-    static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Arrays.copyOf(Sha256.of(text.toString()), FINGERPRINT_LENGTH);
     }
 
     private static String upper(String name) {

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.engine.hash.Sha256;
 
 /**
  * The versions of the schema that this program knows (ADR 0030). The first is what the scripts of genesis make; each
@@ -131,7 +132,7 @@ public final class SchemaVersions {
             text.append(each).append('\n');
             statements(each).forEach(sql -> text.append(oneLine(sql)).append(";\n"));
         }
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(Schema.sha256(text.toString()));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(text.toString()));
     }
 
     /** Whether this program has that very version. */

@@ -4,10 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +17,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.gate.Digests;
 import org.operaton.bpm.engine.RepositoryService;
 import org.operaton.bpm.engine.repository.DecisionDefinition;
 import org.operaton.bpm.engine.repository.Deployment;
@@ -185,14 +183,14 @@ public final class DeployedFiles {
     }
 
     String sha256(ProcessDefinition definition) {
-        return sha256(files(definition.getDeploymentId()).get(definition.getResourceName()));
+        return Digests.hash(files(definition.getDeploymentId()).get(definition.getResourceName()));
     }
 
     Optional<byte[]> byHash(String sha256) {
         return repository.createDeploymentQuery().list().stream()
                 .map(Deployment::getId)
                 .flatMap(id -> files(id).values().stream())
-                .filter(content -> sha256(content).equals(sha256))
+                .filter(content -> Digests.hash(content).equals(sha256))
                 .findFirst();
     }
 
@@ -218,7 +216,7 @@ public final class DeployedFiles {
         Map<String, byte[]> named = new HashMap<>();
         Stream.concat(processes, decisions)
                 .map(files(deploymentId)::get)
-                .forEach(file -> named.put(sha256(file), file));
+                .forEach(file -> named.put(Digests.hash(file), file));
         definitions.put(deploymentId, Map.copyOf(named));
         return named;
     }
@@ -249,16 +247,6 @@ public final class DeployedFiles {
             return FormSchema.parse(text);
         } catch (FormSchema.Malformed e) {
             throw new EngineException.Failed("deployed form cannot be read: " + e.getMessage(), e);
-        }
-    }
-
-    private static String sha256(byte[] content) {
-        try {
-            return Base64.getUrlEncoder()
-                    .withoutPadding()
-                    .encodeToString(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

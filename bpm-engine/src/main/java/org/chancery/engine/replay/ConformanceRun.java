@@ -1,13 +1,9 @@
 package org.chancery.engine.replay;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +17,7 @@ import org.chancery.engine.conformance.CaseJudgement;
 import org.chancery.engine.conformance.Conformance;
 import org.chancery.engine.conformance.Finding;
 import org.chancery.engine.conformance.FindingWords;
+import org.chancery.engine.gate.Digests;
 import org.chancery.engine.gate.HeldLeaves;
 import org.chancery.ledger.Ledger;
 
@@ -79,17 +76,12 @@ public final class ConformanceRun {
                 PreparedStatement query = rebuilt.connection()
                         .prepareStatement("select BYTES_ from ACT_GE_BYTEARRAY where DEPLOYMENT_ID_ is not null");
                 ResultSet files = query.executeQuery()) {
-            List<byte[]> texts = new ArrayList<>();
             while (files.next()) {
-                texts.add(files.getBytes(1));
+                byte[] text = files.getBytes(1);
+                models.put(Digests.hash(text), text);
             }
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            texts.forEach(text ->
-                    models.put(Base64.getUrlEncoder().withoutPadding().encodeToString(digest.digest(text)), text));
         } catch (SQLException e) {
             throw new IllegalStateException("the scratch database of an audit failed: " + e.getMessage(), e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
         return models;
     }

@@ -1,13 +1,11 @@
 package org.chancery.engine.replay;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import org.chancery.engine.AuditReport.Difference;
 import org.chancery.engine.Restoration;
+import org.chancery.engine.hash.Sha256;
 import org.chancery.engine.image.Table;
 
 /**
@@ -32,16 +30,7 @@ record WrongRow(Table table, Object[] key, List<Difference> cells) {
         boolean madeUp = cells.getFirst().ledgerValue().equals(CellDifferences.NO_ROW);
         return new Restoration.Row(
                 table.name(),
-                madeUp ? sha256(shown) : shown,
+                madeUp ? HexFormat.of().formatHex(Sha256.of(shown)) : shown,
                 cells.stream().map(Difference::column).toList());
-    }
-
-    private static String sha256(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

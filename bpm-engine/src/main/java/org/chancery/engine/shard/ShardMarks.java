@@ -3,12 +3,11 @@ package org.chancery.engine.shard;
 import com.fasterxml.uuid.EthernetAddress;
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.NoArgGenerator;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 import org.chancery.engine.Shards;
-import org.chancery.engine.gate.Digests;
+import org.chancery.engine.hash.Sha256;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 
 /** Case numbers and the engine's ids say which shard drew them: nobody has to ask around, and no two shards draw the same. */
@@ -44,7 +43,7 @@ public final class ShardMarks {
     }
 
     private static byte[] node(String shard) {
-        byte[] node = Arrays.copyOf(Digests.sha256().digest(shard.getBytes(StandardCharsets.UTF_8)), NODE_BYTES);
+        byte[] node = Arrays.copyOf(Sha256.of(shard), NODE_BYTES);
         node[0] |= 1; // the multicast bit, which no network card has (§6.10)
         return node;
     }

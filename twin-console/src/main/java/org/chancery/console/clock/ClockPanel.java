@@ -2,6 +2,7 @@ package org.chancery.console.clock;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
@@ -28,7 +29,7 @@ public class ClockPanel extends Section {
     private final Div dates = new Div();
     private final Div result = new Div();
     private final ClockActs acts;
-    private final Fold more = new Fold();
+    private final NativeDetails more = new NativeDetails();
     private String number = "";
     private transient Optional<Standing> shown = Optional.empty();
 
@@ -41,7 +42,7 @@ public class ClockPanel extends Section {
         why.addClassName("clock-why");
         result.addClassName("clock-result");
         result.getElement().setAttribute("tabindex", "-1");
-        more.add(dates, acts);
+        more.setContent(new Div(dates, acts));
         add(line, why, result, more);
         setVisible(false);
         with.live().refresh(this, this::follow);
@@ -90,7 +91,7 @@ public class ClockPanel extends Section {
             words.left(known).ifPresent(left -> line.add(new Span(left)));
             dates.add(facts(known, words), course(known, words));
             acts.show(number, known);
-            more.summary(getTranslation(acts.isVisible() ? "clock.more.acts" : "clock.more"));
+            more.setSummaryText(getTranslation(acts.isVisible() ? "clock.more.acts" : "clock.more"));
         });
     }
 

@@ -1,14 +1,9 @@
 package org.chancery.console.duties;
 
-import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.FieldSet;
-import com.vaadin.flow.component.html.NativeLabel;
-import com.vaadin.flow.dom.Element;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Field;
+import org.chancery.console.shell.Ticks;
 import org.chancery.engine.Duties.Cover;
 import org.chancery.engine.Duties.Member;
 import org.chancery.engine.EngineException.InvalidInput;
@@ -26,8 +22,6 @@ class CoverForm extends EntryForm {
 
     private static final long serialVersionUID = 1;
     private static final int LAST_YEAR = 9999;
-
-    private final HashMap<String, Element> boxes = new HashMap<>();
 
     /**
      * @param coverable person ids of those for whom one may be named
@@ -56,14 +50,15 @@ class CoverForm extends EntryForm {
         Field deputy = choice("deputy", choose, deputies, words, "");
         Field from = day("from", today);
         Field until = day("until", today);
-        add(scope(services));
+        Ticks scope = new Ticks(getTranslation("duties.field.services"), List.copyOf(services.keySet()), services::get);
+        add(scope.hinting(getTranslation("duties.services.hint")));
         submits(getTranslation("duties.cover.do"), () -> {
             Cover cover = new Cover(
                     chosen(absent, "absent"),
                     chosen(deputy, "deputy"),
                     start(from, "from", 0, zone),
                     start(until, "until", 1, zone),
-                    ticked());
+                    Set.copyOf(scope.ticked()));
             with.duties().substitute(SignedIn.actor(), cover);
             done.accept(cover);
         });
@@ -82,28 +77,6 @@ class CoverForm extends EntryForm {
         Field field = line(name, "", today.toString());
         field.control().setAttribute("type", "date");
         return field;
-    }
-
-    private FieldSet scope(Map<String, String> services) {
-        FieldSet scope = new FieldSet(getTranslation("duties.field.services"));
-        Div hint = new Div(getTranslation("duties.services.hint"));
-        hint.addClassName("muted");
-        scope.add(hint);
-        services.forEach((key, title) -> {
-            Element box = new Element("input").setAttribute("type", "checkbox");
-            box.addPropertyChangeListener("checked", "change", change -> {});
-            NativeLabel label = new NativeLabel();
-            label.getElement().appendChild(box, Element.createText(title));
-            scope.add(label);
-            boxes.put(key, box);
-        });
-        return scope;
-    }
-
-    private Set<String> ticked() {
-        return boxes.keySet().stream()
-                .filter(key -> boxes.get(key).getProperty("checked", false))
-                .collect(Collectors.toSet());
     }
 
     private static String chosen(Field field, String name) {

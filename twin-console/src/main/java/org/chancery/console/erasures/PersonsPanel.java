@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.chancery.console.access.SignedIn;
+import org.chancery.console.shell.Choice;
 import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Rows;
@@ -78,7 +79,8 @@ class PersonsPanel extends Section {
             Map<String, String> grounds = new LinkedHashMap<>();
             Arrays.stream(Ground.values())
                     .forEach(ground -> grounds.put(ground.name(), getTranslation("erasure.ground." + ground)));
-            Choice ground = new Choice(getTranslation("erasure.ground"), grounds);
+            Choice ground = new Choice(grounds);
+            ground.getElement().setAttribute("aria-label", getTranslation("erasure.ground"));
             NativeButton send = new NativeButton(
                     getTranslation(holds.isEmpty() ? "erasures.request.send" : "erasures.request.despite"));
             send.addClassNames("action", "primary");

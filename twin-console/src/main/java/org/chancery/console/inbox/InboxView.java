@@ -28,6 +28,7 @@ import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Screen;
 import org.chancery.console.shell.ShardsLeftOut;
 import org.chancery.console.shell.Texts;
+import org.chancery.console.shell.Tick;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Bulk;
 import org.chancery.engine.Duties;

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.chancery.console.access.SignedIn;
+import org.chancery.console.shell.Tick;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Bulk;
 import org.chancery.engine.Inboxes;

@@ -6,6 +6,7 @@ import com.vaadin.flow.router.RouterLink;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.chancery.console.shell.Tick;
 import org.chancery.engine.Inboxes.Column;
 import org.chancery.engine.Inboxes.Row;
 import org.chancery.engine.Inboxes.Value;

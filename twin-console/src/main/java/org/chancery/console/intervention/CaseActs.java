@@ -15,6 +15,7 @@ import org.chancery.console.batches.ActForm;
 import org.chancery.console.batches.Workshop;
 import org.chancery.console.shell.Facts;
 import org.chancery.console.shell.Field;
+import org.chancery.console.shell.Ticks;
 import org.chancery.engine.Operations;
 import org.chancery.engine.Operations.Course;
 import org.chancery.engine.Operations.Ground;

@@ -46,8 +46,8 @@ public class ConsoleLayout extends AppLayout {
         KeyHelp help = new KeyHelp();
         addToNavbar(help); // a closed drawer would hide it
         Navigation navigation = new Navigation(person.roles())
-                .with("notices", () -> new UnreadCount(engine, live))
-                .with("mentions", () -> new UnreadMentions(engine.workplace().papers(), live));
+                .with("notices", () -> new UnreadCount(engine.workplace().notices()::unread, "notices.unread", live))
+                .with("mentions", () -> new UnreadCount(engine.workplace().papers()::unreadMentions, "papers.mentions.unread", live));
         addToDrawer(who(person), navigation, help.button());
     }
 

@@ -6,10 +6,8 @@ import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
-import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import com.vaadin.flow.dom.Element;
 
 /**
  * The dialog that lists the shortcuts; {@code keys.js} carries them out. A screen takes part by marking an element
@@ -73,16 +71,11 @@ class KeyHelp extends Div {
         return key;
     }
 
-    private NativeLabel singleKeys() {
-        Element box = new Element("input").setAttribute("type", "checkbox").setAttribute("id", ID + "-single");
-        box.setProperty("checked", Preferences.hasSingleKeys());
-        box.addPropertyChangeListener(
-                "checked",
-                "change",
-                change -> Preferences.chooseSingleKeys(UI.getCurrent(), box.getProperty("checked", true)));
-        NativeLabel label = new NativeLabel();
-        label.getElement().appendChild(box, Element.createText(getTranslation("keys.single")));
-        return label;
+    private Tick singleKeys() {
+        Tick tick = new Tick(
+                ID + "-single", getTranslation("keys.single"), on -> Preferences.chooseSingleKeys(UI.getCurrent(), on));
+        tick.set(Preferences.hasSingleKeys());
+        return tick;
     }
 
     private NativeButton close() {

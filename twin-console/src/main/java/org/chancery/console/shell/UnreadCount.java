@@ -1,20 +1,23 @@
 package org.chancery.console.shell;
 
 import com.vaadin.flow.component.html.Span;
+import java.util.function.ToIntFunction;
 import org.chancery.console.access.SignedIn;
-import org.chancery.engine.Engine;
+import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Notices;
 
-/** How many notices wait for the applicant; not there while none does. */
+/** How many notices or mentions wait for the reader; not there while none does. */
 class UnreadCount extends Span {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Notices notices;
+    private final transient ToIntFunction<Actor> count;
+    private final String text;
 
-    UnreadCount(Engine engine, LiveChanges live) {
-        this.notices = engine.workplace().notices();
+    /** @param text key of the words for a number */
+    UnreadCount(ToIntFunction<Actor> count, String text, LiveChanges live) {
+        this.count = count;
+        this.text = text;
         addClassNames("tag", "unread-count");
         show();
         live.refresh(this, this::show);
@@ -22,8 +25,8 @@ class UnreadCount extends Span {
 
     private void show() {
         try {
-            int unread = notices.unread(SignedIn.actor());
-            setText(getTranslation("notices.unread", unread));
+            int unread = count.applyAsInt(SignedIn.actor());
+            setText(getTranslation(text, unread));
             setVisible(unread > 0);
         } catch (EngineException cannotTell) {
             setVisible(false); // the masthead says what ails the node; the frame must stand meanwhile

@@ -1,4 +1,4 @@
-package org.chancery.console.intervention;
+package org.chancery.console.shell;
 
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.Tag;
@@ -9,14 +9,14 @@ import java.util.function.UnaryOperator;
 
 /** Any of a few, as browsers offer it. */
 @Tag("fieldset")
-class Ticks extends HtmlContainer {
+public class Ticks extends HtmlContainer {
 
     private static final long serialVersionUID = 1;
 
     private final LinkedHashMap<String, Element> boxes = new LinkedHashMap<>();
 
     /** @param words what is shown for a value */
-    Ticks(String legend, List<String> values, UnaryOperator<String> words) {
+    public Ticks(String legend, List<String> values, UnaryOperator<String> words) {
         addClassName("ticks");
         getElement().appendChild(new Element("legend").setText(legend));
         values.stream().distinct().forEach(value -> {
@@ -27,11 +27,17 @@ class Ticks extends HtmlContainer {
         });
     }
 
-    void onChange(Runnable listener) {
+    /** With what to mind, below the legend. */
+    public Ticks hinting(String hint) {
+        getElement().insertChild(1, new Element("div").setAttribute("class", "muted").setText(hint));
+        return this;
+    }
+
+    public void onChange(Runnable listener) {
         boxes.values().forEach(box -> box.addPropertyChangeListener("checked", change -> listener.run()));
     }
 
-    List<String> ticked() {
+    public List<String> ticked() {
         return boxes.keySet().stream()
                 .filter(value -> boxes.get(value).getProperty("checked", false))
                 .toList();

@@ -1,4 +1,4 @@
-package org.chancery.console.inbox;
+package org.chancery.console.shell;
 
 import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.html.Span;
@@ -6,7 +6,7 @@ import com.vaadin.flow.dom.Element;
 import java.util.function.Consumer;
 
 /** A check box with its label, as the browser has it. */
-class Tick extends NativeLabel {
+public class Tick extends NativeLabel {
 
     private static final long serialVersionUID = 1;
 
@@ -14,7 +14,7 @@ class Tick extends NativeLabel {
     private final Span label = new Span();
 
     /** @param changed is told when a person changes it */
-    Tick(String id, String text, Consumer<Boolean> changed) {
+    public Tick(String id, String text, Consumer<Boolean> changed) {
         addClassName("tick");
         box.setAttribute("type", "checkbox").setAttribute("id", id);
         box.addPropertyChangeListener("checked", "change", change -> {
@@ -28,25 +28,25 @@ class Tick extends NativeLabel {
     }
 
     /** Its label is for those who hear the page. */
-    Tick bare() {
+    public Tick bare() {
         label.addClassName("heard-only");
         return this;
     }
 
-    void say(String text) {
+    public void say(String text) {
         label.setText(text);
     }
 
-    void set(boolean ticked) {
+    public void set(boolean ticked) {
         box.setProperty("checked", ticked);
     }
 
     /** The third state: some, and not all. */
-    void setMixed(boolean mixed) {
+    public void setMixed(boolean mixed) {
         box.setProperty("indeterminate", mixed);
     }
 
-    void allow(boolean allowed) {
+    public void allow(boolean allowed) {
         box.setProperty("disabled", !allowed);
     }
 }
