@@ -49,6 +49,7 @@ import org.chancery.engine.shard.OwnShard;
 import org.chancery.engine.shard.RegistryDesk;
 import org.chancery.engine.task.DutyParseListener;
 import org.chancery.engine.task.DutySession;
+import org.chancery.engine.task.OfferedWork;
 import org.chancery.engine.task.TaskDesk;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -137,7 +138,7 @@ public final class Casework {
         listeners.add(new DutyParseListener());
         listeners.add(new DraftEnds());
         engine.setCustomPreBPMNParseListeners(listeners);
-        engine.setCustomSessionFactories(List.of(DutySession.factory(shard, config.clock())));
+        engine.setCustomSessionFactories(List.of(DutySession.factory(shard, config.clock()), OfferedWork.factory()));
         List<HistoryEventHandler> handlers = new ArrayList<>(engine.getCustomHistoryEventHandlers());
         handlers.add(terms);
         engine.setCustomHistoryEventHandlers(handlers);

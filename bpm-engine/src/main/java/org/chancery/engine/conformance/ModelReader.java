@@ -188,6 +188,7 @@ final class ModelReader {
         Set<String> separate = Dom.extensions(at, "property")
                 .filter(property -> attribute(property, "name").equals("separateFrom"))
                 .flatMap(property -> Stream.of(attribute(property, "value").split("[,\\s]+")))
+                .filter(name -> !name.isEmpty())
                 .collect(Collectors.toUnmodifiableSet());
         return new Node.Duty(groups, extension(at, "assignee"), persons, separate);
     }

@@ -102,7 +102,7 @@ record Node(
     /**
      * To whom a user task falls.
      *
-     * @param separate ids of the steps that must be another person's; work outside may name them too
+     * @param separate the steps that must be another person's, as {@code ID} or {@code PROCESS/ID}; also of work outside
      */
     record Duty(Set<String> groups, String assignee, boolean persons, Set<String> separate) {
         static final Duty NONE = new Duty(Set.of(), "", false, Set.of());

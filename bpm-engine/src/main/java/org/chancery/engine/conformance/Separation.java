@@ -2,10 +2,10 @@ package org.chancery.engine.conformance;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Steps that a model keeps apart are done by different persons, as their keys in the case tell. What a deputy does
@@ -15,8 +15,11 @@ final class Separation {
 
     private final Findings findings;
 
-    /** By process and element: keys of those who had a hand in it. */
-    private final Map<List<String>, Set<String>> hands = new HashMap<>();
+    /** By {@code PROCESS/ID}: keys of those who had a hand in it. */
+    private final Map<String, Set<String>> hands = new HashMap<>();
+
+    /** Likewise: steps that were done and name this one of another process. */
+    private final Map<String, Set<String>> namedBy = new HashMap<>();
 
     private Optional<Step> stoodIn = Optional.empty();
 
@@ -30,29 +33,49 @@ final class Separation {
 
     void done(Step step, Visit visit) {
         Node node = visit.node;
-        List<String> apart = visit.scope.model.nodes().values().stream()
-                .filter(other -> node.duty().separate().contains(other.id())
-                        || other.duty().separate().contains(node.id()))
-                .map(Node::id)
-                .sorted()
-                .toList();
-        if (apart.isEmpty()) {
+        String own = name(visit, node.id());
+        Set<String> apart = apart(visit);
+        if (apart.isEmpty() && !isOneOfSeveral(visit.scope)) {
             return;
         }
-        if (step.actor().isEmpty() && !node.is(Node.Kind.USER)) { // of a user task that is said anyway
+        if (!apart.isEmpty() && step.actor().isEmpty() && !node.is(Node.Kind.USER)) { // of a user task it is said anyway
             findings.deviation(step, node.id(), "nobody", Map.of());
         }
         Set<String> persons = new HashSet<>();
         step.actor().ifPresent(who -> persons.add(who.key()));
         stoodIn.filter(told -> told.leaf() == step.leaf() && told.element().equals(node.id()))
                 .ifPresent(told -> persons.add(told.text("for")));
-        String process = visit.scope.ref.key();
         apart.stream()
-                .filter(other -> hands.getOrDefault(List.of(process, other), Set.of()).stream()
-                        .anyMatch(persons::contains))
+                .filter(other -> hands.getOrDefault(other, Set.of()).stream().anyMatch(persons::contains))
                 .findFirst()
+                .map(other -> other.substring(other.indexOf('/') + 1))
                 .ifPresent(other -> findings.deviation(step, node.id(), "same-person", Map.of("first", other)));
-        hands.computeIfAbsent(List.of(process, node.id()), key -> new HashSet<>())
-                .addAll(persons);
+        hands.computeIfAbsent(own, key -> new HashSet<>()).addAll(persons);
+        node.duty().separate().stream()
+                .filter(other -> other.contains("/"))
+                .forEach(other ->
+                        namedBy.computeIfAbsent(other, key -> new HashSet<>()).add(own));
+    }
+
+    /** What it names, and what names it. */
+    private Set<String> apart(Visit visit) {
+        String own = name(visit, visit.node.id());
+        Set<String> apart = new TreeSet<>(namedBy.getOrDefault(own, Set.of()));
+        visit.node.duty().separate().forEach(other -> apart.add(name(visit, other)));
+        visit.scope.model.nodes().values().stream()
+                .filter(other -> other.duty().separate().stream()
+                        .anyMatch(named -> name(visit, named).equals(own)))
+                .forEach(other -> apart.add(name(visit, other.id())));
+        return apart;
+    }
+
+    private static String name(Visit visit, String written) {
+        return written.contains("/") ? written : visit.scope.ref.key() + "/" + written;
+    }
+
+    /** Whether its process, or one around it, calls others: a step of these may name any of its own. */
+    private static boolean isOneOfSeveral(Scope scope) {
+        return scope.model.nodes().values().stream().anyMatch(node -> node.is(Node.Kind.CALL))
+                || scope.outer().filter(Separation::isOneOfSeveral).isPresent();
     }
 }

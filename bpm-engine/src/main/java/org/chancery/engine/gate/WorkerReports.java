@@ -1,6 +1,7 @@
 package org.chancery.engine.gate;
 
 import java.util.Map;
+import java.util.Optional;
 import org.operaton.bpm.engine.impl.ExternalTaskServiceImpl;
 import org.operaton.bpm.engine.impl.cmd.HandleExternalTaskFailureCmd;
 import org.operaton.bpm.engine.impl.cmd.SetExternalTaskRetriesCmd;
@@ -11,7 +12,7 @@ import org.operaton.bpm.engine.impl.util.ClockUtil;
 /**
  * What workers report of external tasks, and how many attempts these are given: the engine's history tells neither with
  * the attempts that are left. A report's own text may quote personal values and would outlive every erasure, so it stays
- * with the worker, as {@link NeutralFailure} does with exceptions.
+ * with the worker, as {@link NeutralFailure} does with exceptions. The {@link InterventionGuard} is asked before each.
  */
 final class WorkerReports extends ExternalTaskServiceImpl {
 
@@ -39,10 +40,52 @@ final class WorkerReports extends ExternalTaskServiceImpl {
                         taskId, workerId, WITHHELD, null, retries, retryDuration, variables, localVariables) {
                     @Override
                     public void execute(ExternalTaskEntity task) {
+                        ask(task);
                         annotate("job-failed", task, retries);
                         super.execute(task);
                     }
                 });
+    }
+
+    @Override
+    public void complete(
+            String taskId, String workerId, Map<String, Object> variables, Map<String, Object> localVariables) {
+        guarded(taskId, () -> super.complete(taskId, workerId, variables, localVariables));
+    }
+
+    @Override
+    public void handleBpmnError(String taskId, String workerId, String errorCode) {
+        handleBpmnError(taskId, workerId, errorCode, null, null);
+    }
+
+    @Override
+    public void handleBpmnError(
+            String taskId, String workerId, String errorCode, String errorMessage, Map<String, Object> variables) {
+        guarded(taskId, () -> super.handleBpmnError(taskId, workerId, errorCode, errorMessage, variables));
+    }
+
+    @Override
+    public void lock(String taskId, String workerId, long lockDuration) {
+        guarded(taskId, () -> super.lock(taskId, workerId, lockDuration));
+    }
+
+    @Override
+    public void extendLock(String taskId, String workerId, long lockDuration) {
+        guarded(taskId, () -> super.extendLock(taskId, workerId, lockDuration));
+    }
+
+    private void guarded(String taskId, Runnable act) {
+        commandExecutor.execute(context -> {
+            Optional.ofNullable(taskId) // of a task that is not there, the act tells
+                    .map(context.getExternalTaskManager()::findExternalTaskById)
+                    .ifPresent(WorkerReports::ask);
+            act.run();
+            return taskId;
+        });
+    }
+
+    private static void ask(ExternalTaskEntity task) {
+        InterventionGuard.current().ifPresent(guard -> guard.works(task));
     }
 
     @Override

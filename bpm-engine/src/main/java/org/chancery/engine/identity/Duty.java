@@ -71,6 +71,11 @@ public record Duty(Set<String> groups, Set<String> persons, Optional<String> hol
         return actor.groups().stream().filter(group -> actsFor(actor, group)).collect(Collectors.toUnmodifiableSet());
     }
 
+    /** The group of workers of the organisation that this person acts for: {@code it-worker}. */
+    public static String workers(Actor actor) {
+        return actor.organisation() + "-worker";
+    }
+
     /**
      * Whether something named like this is the organisation's that the person acts for. A group of clerks, a topic of
      * work outside and a worker's message are an organisation's code, or begin with it: {@code amr},

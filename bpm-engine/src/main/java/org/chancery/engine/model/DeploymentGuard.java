@@ -12,17 +12,24 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.gate.VersionInForce;
 import org.chancery.engine.identity.Acting;
 import org.operaton.bpm.dmn.engine.DmnEngineException;
 import org.operaton.bpm.engine.ParseException;
 import org.operaton.bpm.engine.Problem;
 import org.operaton.bpm.engine.ProcessEngineException;
+import org.operaton.bpm.engine.impl.ProcessDefinitionQueryImpl;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParse;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParser;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 import org.operaton.bpm.engine.impl.persistence.deploy.Deployer;
 import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
+import org.operaton.bpm.engine.impl.persistence.entity.ResourceEntity;
+import org.operaton.bpm.engine.repository.ProcessDefinition;
 import org.operaton.bpm.model.xml.ModelException;
 
 /**
@@ -51,6 +58,9 @@ public final class DeploymentGuard implements Deployer {
         Map<String, byte[]> resources = new HashMap<>();
         deployment.getResources().forEach((name, resource) -> resources.put(name, resource.getBytes()));
         List<Finding> findings = new ArrayList<>(check.check(resources, DeploymentGuard::inForce));
+        if (findings.stream().noneMatch(found -> found.element().isEmpty())) { // each file could be read
+            findings.addAll(acrossProcesses(resources));
+        }
         resources.entrySet().stream()
                 .filter(file -> findings.stream().noneMatch(found -> isUnreadable(found, file.getKey())))
                 .flatMap(file -> parsed(deployment, file.getKey(), file.getValue()))
@@ -59,6 +69,21 @@ public final class DeploymentGuard implements Deployer {
         if (!findings.isEmpty()) {
             throw new ModelRefused(findings);
         }
+    }
+
+    private static List<Finding> acrossProcesses(Map<String, byte[]> resources) {
+        CommandContext context = Context.getCommandContext();
+        SeparationAcross across = new SeparationAcross(resources);
+        if (across.isUsed() && VersionInForce.of(Transactions.connection(context)) < SeparationAcross.SINCE) {
+            throw new EngineException.NotPermitted(
+                    "nodes.not-upgraded", Map.of("version", String.valueOf(SeparationAcross.SINCE)));
+        }
+        for (ProcessDefinition process : new ProcessDefinitionQueryImpl().latestVersion().list()) {
+            ResourceEntity file = context.getResourceManager()
+                    .findResourceByDeploymentIdAndResourceName(process.getDeploymentId(), process.getResourceName());
+            across.inForce(process.getKey(), file.getName(), file.getBytes());
+        }
+        return across.findings().toList();
     }
 
     /** @param actor empty means the node itself */

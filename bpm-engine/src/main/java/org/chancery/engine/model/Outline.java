@@ -105,7 +105,9 @@ public record Outline(Map<String, Step> steps, Set<String> steering, Set<String>
                 .filter(at -> SeparationRule.SEPARATE_FROM.equals(at.getAttribute("name")))
                 .forEach(at -> {
                     apart.add(Bpmn.holderOf(at));
-                    apart.addAll(PublicFacts.names(at.getAttribute("value")));
+                    PublicFacts.names(at.getAttribute("value")).stream()
+                            .filter(name -> !SeparationAcross.answersFor(at, name))
+                            .forEach(apart::add);
                 });
         return apart;
     }

@@ -14,7 +14,7 @@ import org.w3c.dom.Element;
 /** A duty that a model declares stands where the engine can enforce it: a mistyped one would silently bind nobody. */
 public final class SeparationRule implements Rule {
 
-    /** Extension property of a step: ids of the steps of its process that must be another person's. */
+    /** Extension property of a step: the steps that must be another person's, as {@code ID} or {@code PROCESS/ID}. */
     public static final String SEPARATE_FROM = "separateFrom";
 
     /** Extension property of the task that tells an applicant of defects: ids of their tasks that answer it. */
@@ -54,10 +54,12 @@ public final class SeparationRule implements Rule {
         Set<String> ids = PublicFacts.names(property.getAttribute("value"));
         return !ids.isEmpty()
                 && find(process, Bpmn.holderOf(property)).filter(holder).isPresent()
-                && ids.stream().allMatch(id -> find(process, id).filter(named).isPresent());
+                && ids.stream()
+                        .filter(id -> !SeparationAcross.answersFor(property, id))
+                        .allMatch(id -> find(process, id).filter(named).isPresent());
     }
 
-    private static Optional<Element> find(Element process, String id) {
+    static Optional<Element> find(Element process, String id) {
         return Bpmn.all(process).filter(at -> id.equals(at.getAttribute("id"))).findFirst();
     }
 
@@ -66,7 +68,7 @@ public final class SeparationRule implements Rule {
     }
 
     /** Done by a named person for the office: a group's task, or work outside. */
-    private static boolean isOfficial(Element element) {
+    static boolean isOfficial(Element element) {
         return Bpmn.is(element, "userTask")
                 ? !isApplicants(element)
                 : isTask(element) && Bpmn.extension(element, "type").equals(Optional.of("external"));

@@ -25,6 +25,7 @@
  *       {@code camunda:assignee="${applicant}"} when it falls to the applicant; and a form. {@code potentialOwner} and its like are refused.
  *   <li>The extension property {@code separateFrom} of a group's task or an external task lists such tasks of its process
  *       that the same person must not do, in either order; naming itself, each of its instances is another person's.
+ *       {@code PROCESS/ID} names one of another process, for cases that run both.
  *   <li>The extension property {@code defectsNotice} marks the task that tells an applicant what is missing, and names
  *       the applicant's task that answers it. No such task begins again before that answer.
  *   <li>An external task's topic is the code of the organisation whose workers do it, or begins with it ({@code it-pay});

@@ -1,6 +1,7 @@
 package org.chancery.engine.operation;
 
 import java.sql.Connection;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -174,8 +175,11 @@ final class Migration {
         Map<String, Step> before = files.outline(from).steps();
         Set<String> ahead =
                 Moves.ways(files, to).forward(tokens.stream().map(mapped::get).toList());
-        boolean newBehind =
-                files.outline(to).apart().stream().anyMatch(id -> !before.containsKey(id) && !ahead.contains(id));
+        Collection<Step> after = files.outline(to).steps().values();
+        boolean calls = after.stream().anyMatch(step -> step.kind() == Kind.CALL); // what it calls may name any task
+        boolean newBehind = after.stream()
+                .filter(step -> files.outline(to).apart().contains(step.id()) || calls && step.kind() == Kind.TASK)
+                .anyMatch(step -> !before.containsKey(step.id()) && !ahead.contains(step.id()));
         cases.completed(file).stream()
                 .filter(id -> before.containsKey(id) && before.get(id).kind() == Kind.TASK)
                 .filter(id -> newBehind && !files.outline(to).steps().containsKey(id))

@@ -104,8 +104,7 @@ final class RestFilter implements Filter {
             refuse(request, response, 403, "rest.variables", Map.of());
         } else if (!acts.answered(actor, address, request, body, response)) {
             RestShard shard = shards.named(address.shard());
-            new RestWorkers(shard.engine().getExternalTaskService(), shard.files())
-                    .confine(actor, address.path(), body);
+            new RestWorkers(shard.engine(), shard.files()).confine(actor, address.path(), body);
             chain.doFilter(new ReadRequest(request, body.bytes()), response);
         }
     }

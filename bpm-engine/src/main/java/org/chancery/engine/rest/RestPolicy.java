@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.identity.Duty;
 
 /**
  * What of Operaton's REST API is offered, to whom, and why the rest is not. What is not offered is refused, so an
@@ -43,9 +44,6 @@ import org.chancery.engine.Actor.Role;
  * </table>
  */
 public final class RestPolicy {
-
-    /** What stands behind its code in the name of an organisation's group of workers: {@code it-worker}. */
-    public static final String WORKERS = "-worker";
 
     /** Who may use an operation. */
     private enum Who {
@@ -146,7 +144,7 @@ public final class RestPolicy {
 
     private static boolean may(Actor actor, Who who) {
         boolean administrator = actor.is(Role.ADMINISTRATOR);
-        boolean worker = actor.groups().contains(actor.organisation() + WORKERS);
+        boolean worker = actor.groups().contains(Duty.workers(actor));
         return switch (who) {
             case ANYONE -> true;
             case READERS -> administrator || actor.is(Role.AUDITOR);

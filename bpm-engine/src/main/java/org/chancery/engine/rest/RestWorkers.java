@@ -12,11 +12,14 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.identity.Duty;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.model.ProcessFile;
-import org.operaton.bpm.engine.ExternalTaskService;
+import org.chancery.engine.task.WorkerRights;
+import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /**
  * What a worker outside may ask for and say: work of its own organisation's topics alone ({@link Duty#actsFor}), under
@@ -50,11 +53,11 @@ final class RestWorkers {
     /** A worker's own name for itself; the account's is put before it, and the column has 255 characters. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._:@-]{1,120}");
 
-    private final ExternalTaskService work;
+    private final ProcessEngine engine;
     private final DeployedFiles files;
 
-    RestWorkers(ExternalTaskService work, DeployedFiles files) {
-        this.work = work;
+    RestWorkers(ProcessEngine engine, DeployedFiles files) {
+        this.engine = engine;
         this.files = files;
     }
 
@@ -85,6 +88,7 @@ final class RestWorkers {
                         actor,
                         json.path(MESSAGE.equals(path) ? "messageName" : "name").asText());
                 confineMessage(json);
+                requireEverywhere(actor);
             }
         } else if (!body.json().isMissingNode()
                 && !(unlock && body.json().isNull())) { // as the client for Java sends it
@@ -101,6 +105,13 @@ final class RestWorkers {
         }
     }
 
+    private void requireEverywhere(Actor actor) {
+        new Transactions((ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration()).run(connection -> {
+            WorkerRights.of(actor).requireEverywhere();
+            return actor;
+        });
+    }
+
     private static void confineTopics(Actor actor, JsonNode topics) {
         if (!topics.isArray() && RestBody.asks(topics)) {
             throw new NotPermitted("rest.member", Map.of("member", "topics"));
@@ -114,8 +125,10 @@ final class RestWorkers {
     }
 
     private Optional<ExternalTask> find(String id) {
-        return Optional.ofNullable(
-                work.createExternalTaskQuery().externalTaskId(id).singleResult());
+        return Optional.ofNullable(engine.getExternalTaskService()
+                .createExternalTaskQuery()
+                .externalTaskId(id)
+                .singleResult());
     }
 
     /** One account's worker neither reports nor gives back what another account's holds. */

@@ -20,8 +20,8 @@ import org.operaton.bpm.engine.impl.task.TaskDefinition;
 import org.operaton.bpm.engine.impl.util.xml.Element;
 
 /**
- * Puts the {@link DutyGuard} on every user task as the engine reads a model, and the other guards where the model asks
- * for them; callers cannot ask to skip any.
+ * Puts the {@link DutyGuard} on every user task and the {@link WorkerGuard} on every external one as the engine reads a
+ * model, and a {@link DefectsNotice} where the model asks for it; callers cannot ask to skip any.
  */
 public final class DutyParseListener extends AbstractBpmnParseListener {
 
@@ -37,14 +37,20 @@ public final class DutyParseListener extends AbstractBpmnParseListener {
 
     @Override
     public void parseProcess(Element process, ProcessDefinitionEntity definition) {
-        Map<String, Set<String>> separate = new HashMap<>();
+        Map<Step, Set<Step>> separate = new HashMap<>();
+        Set<String> calls = new HashSet<>();
         Set<String> answers = new HashSet<>();
         all(process).forEach(element -> {
             String id = element.attribute("id");
-            named(element, SeparationRule.SEPARATE_FROM).forEach(other -> {
-                separate.computeIfAbsent(id, key -> new HashSet<>()).add(other);
-                separate.computeIfAbsent(other, key -> new HashSet<>()).add(id);
+            named(element, SeparationRule.SEPARATE_FROM).forEach(name -> {
+                Step own = new Step(definition.getKey(), id);
+                Step other = Step.named(name, definition.getKey());
+                separate.computeIfAbsent(own, key -> new HashSet<>()).add(other);
+                separate.computeIfAbsent(other, key -> new HashSet<>()).add(own);
             });
+            if (element.getTagName().equals("callActivity")) {
+                calls.add(element.attribute("calledElement", ""));
+            }
             Set<String> answering = named(element, SeparationRule.DEFECTS_NOTICE);
             answers.addAll(answering);
             if (!answering.isEmpty()) {
@@ -52,12 +58,15 @@ public final class DutyParseListener extends AbstractBpmnParseListener {
                         .ifPresent(gives -> gives.addBuiltInListener(ExecutionListener.EVENTNAME_START, notice));
             }
         });
-        separate.keySet().stream()
-                .flatMap(id -> activity(definition, id).stream())
+        steps(definition)
                 .filter(step -> step.getActivityBehavior() instanceof ExternalTaskActivityBehavior)
                 .forEach(step ->
                         step.addBuiltInListener(ExecutionListener.EVENTNAME_END, new WorkerGuard(step.getId())));
-        definition.setProperty(ModelDuties.PROPERTY, new ModelDuties(separate, answers));
+        definition.setProperty(ModelDuties.PROPERTY, new ModelDuties(separate, calls, answers));
+    }
+
+    private static Stream<ActivityImpl> steps(ScopeImpl scope) {
+        return scope.getActivities().stream().flatMap(step -> Stream.concat(Stream.of(step), steps(step)));
     }
 
     private static Optional<ActivityImpl> activity(ProcessDefinitionEntity definition, String id) {

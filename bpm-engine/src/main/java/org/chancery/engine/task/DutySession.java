@@ -4,17 +4,21 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.casefile.Seat;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.gate.InterventionGuard;
+import org.chancery.engine.identity.Acting;
 import org.chancery.engine.shard.OwnShard;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.interceptor.Session;
 import org.operaton.bpm.engine.impl.interceptor.SessionFactory;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
 
 /** What duties need within one command of the engine, from whichever way in it came; it lives as long as the command. */
 public final class DutySession implements InterventionGuard {
@@ -27,6 +31,9 @@ public final class DutySession implements InterventionGuard {
 
     /** By task id: the seat of somebody else in which it was acted on. */
     final Map<String, Seat> stoodIn = new HashMap<>();
+
+    /** Ids of the executions on whose external task a worker reports. */
+    final Set<String> reported = new HashSet<>();
 
     private DutySession(OwnShard shard, InstantSource clock) {
         this.shard = shard;
@@ -73,6 +80,12 @@ public final class DutySession implements InterventionGuard {
     @Override
     public void intervenes(ExecutionEntity process) {
         new FourEyes(process).intervened();
+    }
+
+    @Override
+    public void works(ExternalTaskEntity task) {
+        Acting.current().ifPresent(actor -> WorkerRights.of(actor).require(task));
+        reported.add(task.getExecutionId());
     }
 
     @Override

@@ -1,0 +1,111 @@
+package org.chancery.engine.model;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.gate.PublicFacts;
+import org.w3c.dom.Element;
+
+/**
+ * A step of another process that {@code separateFrom} names is there, in the newest version of that process. So it is
+ * asked of the processes in force too: a new version must not take away the step that one of them relies on.
+ */
+final class SeparationAcross {
+
+    /** Nodes of the releases before would run such a model, and bind nobody by it. */
+    static final int SINCE = 3;
+
+    /** @param name {@code PROCESS/ID} */
+    private record Reference(ModelFile file, String process, Element property, String name) {
+
+        String toProcess() {
+            return name.substring(0, name.indexOf('/'));
+        }
+
+        String toStep() {
+            return name.substring(name.indexOf('/') + 1);
+        }
+    }
+
+    private record Process(ModelFile file, Element element, boolean fresh) {}
+
+    private final Map<String, Process> newest = new TreeMap<>();
+
+    /** @param resources of the deployment, by name; of what cannot be read other rules tell */
+    SeparationAcross(Map<String, byte[]> resources) {
+        resources.forEach((name, content) -> {
+            if (name.endsWith(".bpmn")) {
+                read(name, content, true).forEach(process -> newest.put(key(process), process));
+            }
+        });
+    }
+
+    /** Tells of the newest version that a process has had so far. */
+    void inForce(String key, String fileName, byte[] content) {
+        read(fileName, content, false)
+                .filter(process -> key(process).equals(key))
+                .forEach(process -> newest.putIfAbsent(key, process));
+    }
+
+    static boolean answersFor(Element property, String name) {
+        return SeparationRule.SEPARATE_FROM.equals(property.getAttribute("name")) && name.contains("/");
+    }
+
+    /** Whether the deployment itself names such a step. */
+    boolean isUsed() {
+        return references().anyMatch(reference -> isFresh(reference.process()));
+    }
+
+    Stream<Finding> findings() {
+        return references().filter(reference -> !holds(reference)).flatMap(this::finding);
+    }
+
+    private boolean holds(Reference reference) {
+        return Optional.ofNullable(newest.get(reference.toProcess()))
+                .flatMap(process -> SeparationRule.find(process.element(), reference.toStep()))
+                .filter(SeparationRule::isOfficial)
+                .isPresent();
+    }
+
+    private Stream<Finding> finding(Reference reference) {
+        if (isFresh(reference.process())) {
+            return Stream.of(Rule.finding(
+                    reference.file(), reference.property(), "model.separate-from", Map.of("value", reference.name())));
+        }
+        Map<String, Object> details = Map.of("process", reference.process(), "step", reference.toStep());
+        return Stream.ofNullable(newest.get(reference.toProcess()))
+                .filter(Process::fresh)
+                .map(process -> Rule.finding(process.file(), process.element(), "model.separate-needed", details));
+    }
+
+    private boolean isFresh(String key) {
+        return newest.get(key).fresh();
+    }
+
+    private Stream<Reference> references() {
+        return newest.values().stream()
+                .flatMap(process -> Bpmn.all(process.element())
+                        .filter(at -> Bpmn.isExtension(at, "property"))
+                        .flatMap(property -> PublicFacts.names(property.getAttribute("value")).stream()
+                                .filter(name -> answersFor(property, name))
+                                .sorted()
+                                .map(name -> new Reference(process.file(), key(process), property, name))));
+    }
+
+    private static String key(Process process) {
+        return process.element().getAttribute("id");
+    }
+
+    private static Stream<Process> read(String name, byte[] content, boolean fresh) {
+        try {
+            ModelFile file = ModelFile.read(name, content);
+            return Bpmn.children(file.root())
+                    .filter(at -> Bpmn.is(at, "process"))
+                    .map(at -> new Process(file, at, fresh));
+        } catch (ModelFile.Unreadable toldElsewhere) {
+            return Stream.empty();
+        }
+    }
+}
