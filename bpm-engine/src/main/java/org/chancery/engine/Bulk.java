@@ -2,10 +2,12 @@ package org.chancery.engine;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
@@ -17,9 +19,9 @@ import org.chancery.engine.Inboxes.Row;
 import org.chancery.engine.Inboxes.Sort;
 
 /**
- * The same act on many tasks. Making one is its dry run, and changes nothing; {@link #proceed} then does exactly the
- * moves that were counted, each as an act of its own with its own record, so that one refusal holds up no other task.
- * Whoever stops calling has stopped it. For one thread at a time.
+ * The same act on many tasks. Its dry run {@linkplain #rehearse rehearses} each move and changes nothing; {@link #proceed}
+ * then does exactly the moves that passed, each as an act of its own with its own record, so that one refusal holds up no
+ * other task. Whoever stops calling has stopped it. For one thread at a time.
  */
 public final class Bulk {
 
@@ -50,6 +52,7 @@ public final class Bulk {
 
     private final Inboxes inboxes;
     private final Actor actor;
+    private final Deque<Step> unrehearsed = new ArrayDeque<>();
     private final Deque<Step> left = new ArrayDeque<>();
     private final List<Step> done = new ArrayList<>();
     private final List<Refused> refused = new ArrayList<>();
@@ -60,8 +63,17 @@ public final class Bulk {
         this.actor = actor;
     }
 
-    /** Counts what would be done. Only what the holder of a task tells is refused now; the guards speak at each move. */
+    /** The whole dry run: what would be done, and what refused and why, if nobody else acts in between. */
     public static Bulk dryRun(Inboxes inboxes, Actor actor, Request request) {
+        Bulk bulk = of(inboxes, actor, request);
+        while (bulk.unrehearsed() > 0) {
+            bulk.rehearse();
+        }
+        return bulk;
+    }
+
+    /** Finds the tasks, for a caller who wants to show the dry run's progress or to stop it. */
+    public static Bulk of(Inboxes inboxes, Actor actor, Request request) {
         Bulk bulk = new Bulk(inboxes, actor);
         inboxes.page(actor, request.filter(), Sort.URGENCY, 0, Integer.MAX_VALUE).rows().stream()
                 .filter(row -> request.tasks().contains(row.task().id()) != request.all())
@@ -85,8 +97,17 @@ public final class Bulk {
         } else if (act == Act.REASSIGN && from.isEmpty() && !overrules) {
             refused.add(new Refused(task, new NotPermitted("task.delegate-unheld", Map.of())));
         } else {
-            left.add(new Step(task, new Move(task.id(), from, to)));
+            unrehearsed.add(new Step(task, new Move(task.id(), from, to)));
         }
+    }
+
+    /**
+     * Asks the guards about the next move, if one is left.
+     *
+     * @throws EngineException if this node cannot tell at present; the move stays the next one
+     */
+    public void rehearse() {
+        advance(unrehearsed, inboxes::rehearse, left);
     }
 
     /**
@@ -96,27 +117,36 @@ public final class Bulk {
      *     one, and may be repeated
      */
     public void proceed() {
-        Step step = left.peek();
+        advance(left, inboxes::move, done);
+    }
+
+    private void advance(Deque<Step> waiting, BiConsumer<Actor, Move> act, Collection<Step> passed) {
+        Step step = waiting.peek();
         if (step == null) {
             return;
         }
         try {
-            inboxes.move(actor, step.move());
-            done.add(step);
+            act.accept(actor, step.move());
+            passed.add(step);
         } catch (AlreadyDone | NotPermitted | NotFound | InvalidInput | EngineException.Failed why) {
             refused.add(new Refused(step.task(), why));
         }
-        left.remove();
+        waiting.remove();
     }
 
     /**
-     * The dry run of the way back for what was done. These are new acts, which meet the same guards: what was completed or
+     * The way back for what was done. These are new acts, which meet the same guards: what was completed or
      * moved on since, or is no longer this person's to move, is refused. The ledger keeps both.
      */
     public Bulk undo() {
         Bulk back = new Bulk(inboxes, actor);
         done.forEach(step -> back.left.add(new Step(step.task(), step.move().back())));
         return back;
+    }
+
+    /** Moves about which the dry run has still to ask. */
+    public int unrehearsed() {
+        return unrehearsed.size();
     }
 
     /** Moves that are still to be made. */
@@ -139,6 +169,6 @@ public final class Bulk {
 
     /** All tasks that it is about. */
     public int total() {
-        return left.size() + done.size() + unchanged + refused.size();
+        return unrehearsed.size() + left.size() + done.size() + unchanged + refused.size();
     }
 }

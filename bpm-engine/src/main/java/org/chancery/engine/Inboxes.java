@@ -72,6 +72,13 @@ public interface Inboxes {
     @Changes
     void move(Actor actor, Move move);
 
+    /**
+     * Meets every guard of that {@link #move} and changes nothing; any node can tell.
+     *
+     * @throws EngineException what the move would be refused with now
+     */
+    void rehearse(Actor actor, Move move);
+
     /** This person's filters and those shared with their departments, by name. */
     List<Saved> saved(Actor actor);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.ListedPermits.CHIEF;
 import static org.chancery.engine.casework.Workbench.AMR_LI;
 import static org.chancery.engine.casework.Workbench.AMR_WANG;
+import static org.chancery.engine.casework.Workbench.FOUNDER;
 import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
 
 import java.lang.reflect.Proxy;
@@ -20,6 +21,8 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Bulk.Act;
@@ -42,6 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BulkTest {
 
     private static final Filter ALL = Filter.of(Whose.GROUPS);
+
+    private static final Actor AMR_WANG_AT_HOME = new Actor("p-wang", "public", Set.of(Role.APPLICANT), Set.of());
 
     private static LicenceNode node;
     private static Engine engine;
@@ -181,6 +186,67 @@ class BulkTest {
         assertThat(holders("23")).containsExactly("p-wang", "p-li", "p-chief", "", "", "", "");
     }
 
+    /** With {@code -Dchancery.bulk.tasks=1240} it is the acceptance line's own number, and takes a minute or two. */
+    @Test
+    void allThatMatchAreReassignedAsTheDryRunSaidAndGivenBack() {
+        int count = Integer.getInteger("chancery.bulk.tasks", 20);
+        List<String> tasks = IntStream.range(0, count)
+                .mapToObj(at -> ListedPermits.file(engine, at % 10 == 0 ? AMR_WANG_AT_HOME : FOUNDER, "27", "" + at, Map.of()))
+                .map(number -> ListedPermits.task(engine, AMR_LI, number))
+                .toList();
+        engine.tasks().claim(AMR_LI, tasks.get(1));
+        engine.tasks().claim(AMR_WANG, tasks.get(2));
+        int own = Math.ceilDiv(count, 10);
+        Map<String, String> before = byTask("27");
+        long head = node.ledger.head().size();
+
+        Bulk bulk = timed("dry run", () -> dryRun(CHIEF, Act.REASSIGN, "p-wang", "27"));
+        assertThat(node.ledger.head().size()).isEqualTo(head);
+        assertThat(List.of(bulk.total(), bulk.left(), bulk.unchanged())).containsExactly(count, count - own - 1, 1);
+        assertThat(reasons(bulk)).hasSize(own).containsOnly("task.colleague-unfit");
+
+        timed("reassigned", () -> run(bulk));
+        assertThat(List.of(bulk.done(), bulk.refused().size())).containsExactly(count - own - 1, own);
+        assertThat(node.ledger.head().size()).isEqualTo(head + bulk.done());
+        assertThat(byTask("27").values()).filteredOn("p-wang"::equals).hasSize(count - own);
+
+        assertThat(timed("undone", () -> run(bulk.undo())).done()).isEqualTo(bulk.done());
+        assertThat(byTask("27")).isEqualTo(before);
+    }
+
+    private static Map<String, String> byTask(String district) {
+        return inboxes.page(CHIEF, ALL.in(district), Sort.URGENCY, 0, Integer.MAX_VALUE).rows().stream()
+                .map(Inboxes.Row::task)
+                .collect(Collectors.toMap(Tasks.Task::id, task -> task.assignee().orElse("")));
+    }
+
+    private static Bulk timed(String what, Supplier<Bulk> act) {
+        long start = System.nanoTime();
+        Bulk bulk = act.get();
+        System.out.printf(
+                "%s: of %d, %d left, %d done, %d refused, in %.1f s%n",
+                what, bulk.total(), bulk.left(), bulk.done(), bulk.refused().size(), (System.nanoTime() - start) / 1e9);
+        return bulk;
+    }
+
+    @Test
+    void aNodeThatMayNotWriteTellsWhatTheGuardsWouldSay(@TempDir Path folder) {
+        LicenceNode own = new LicenceNode(folder);
+        try (Engine alone = own.start(own.keys, ListedPermits.bundle())) {
+            alone.workplace().duties().enrol(List.of(AMR_WANG));
+            ListedPermits.file(alone, "28", "another's", Map.of());
+            ListedPermits.file(alone, AMR_WANG_AT_HOME, "28", "his own", Map.of());
+            own.ledger.quorum(false);
+            assertThatThrownBy(() -> ListedPermits.file(alone, "28", "too late", Map.of()))
+                    .isInstanceOf(EngineException.class);
+
+            Bulk.Request request = new Bulk.Request(Act.REASSIGN, "p-wang", ALL, true, Set.of());
+            Bulk bulk = Bulk.dryRun(alone.workplace().inboxes(), CHIEF, request);
+            assertThat(bulk.left()).isOne();
+            assertThat(reasons(bulk)).containsExactly("task.colleague-unfit");
+        }
+    }
+
     @Test
     void aSupervisorsUndoLeavesWhatHasMovedOn() {
         List<String> tasks = tasks("24", 4);
@@ -202,7 +268,7 @@ class BulkTest {
         List<String> tasks = tasks("25", 2);
         engine.tasks().claim(AMR_LI, tasks.get(0));
 
-        assertThat(reasons(run(dryRun(CHIEF, Act.REASSIGN, "p-zhao", "25"))))
+        assertThat(reasons(dryRun(CHIEF, Act.REASSIGN, "p-zhao", "25")))
                 .containsExactly("task.colleague-unfit", "task.colleague-unfit");
         assertThat(reasons(dryRun(AMR_WANG, Act.RELEASE, "", "25"))).containsExactly("task.held");
         for (Move forged : List.of(

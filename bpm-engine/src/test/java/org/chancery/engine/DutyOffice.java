@@ -10,6 +10,7 @@ import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.casework.Workbench;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
+import org.operaton.bpm.engine.runtime.ProcessInstance;
 
 /**
  * A gated node with services for tests of duties. Of a permit, one person checks and another approves, and who approved
@@ -89,6 +91,42 @@ public final class DutyOffice implements AutoCloseable {
               </process>
             </definitions>""";
 
+    /** A grant is proposed, vetted by a process that it calls, and signed; each names a step of the other. */
+    static final String GRANT = """
+            <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
+              <error id="doubtError" name="Doubt" errorCode="doubt"/>
+              <process id="grant" isExecutable="true">
+                <startEvent id="asked" APPLY/>
+                <sequenceFlow id="f1" sourceRef="asked" targetRef="propose"/>
+                <userTask id="propose" AMR>[separateFrom=vetting/trace]</userTask>
+                <sequenceFlow id="f2" sourceRef="propose" targetRef="vet"/>
+                <callActivity id="vet" calledElement="vetting"/>
+                <boundaryEvent id="doubted" attachedToRef="vet"><errorEventDefinition errorRef="doubtError"/>
+                  </boundaryEvent>
+                <sequenceFlow id="f3" sourceRef="vet" targetRef="sign"/>
+                <sequenceFlow id="f4" sourceRef="doubted" targetRef="sign"/>
+                <userTask id="sign" AMR>[separateFrom=vetting/trace]</userTask>
+                <sequenceFlow id="f5" sourceRef="sign" targetRef="hand"/>
+                <userTask id="hand" AMR/>
+              </process>
+            </definitions>""";
+
+    static final String VETTING = """
+            <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
+              <error id="doubtError" name="Doubt" errorCode="doubt"/>
+              <process id="vetting" isExecutable="true">
+                <startEvent id="begun"/>
+                <sequenceFlow id="g1" sourceRef="begun" targetRef="read"/>
+                <userTask id="read" AMR>[separateFrom=grant/propose grant/hand]</userTask>
+                <sequenceFlow id="g2" sourceRef="read" targetRef="trace"/>
+                <serviceTask id="trace" camunda:type="external" camunda:topic="amr-trace"><extensionElements>
+                  <camunda:errorEventDefinition id="failed" errorRef="doubtError" expression="${true}"/>
+                </extensionElements></serviceTask>
+              </process>
+            </definitions>""";
+
     private static final String APPLY = """
             {"id":"apply","components":[{"type":"textfield","key":"district","properties":{"privacy":"public"}},
               {"type":"textfield","key":"citizen"}]}""";
@@ -101,7 +139,10 @@ public final class DutyOffice implements AutoCloseable {
     public final Duties duties;
 
     public DutyOffice(Path folder, Clock clock) {
-        ServiceBundle bundle = new ServiceBundle("permits", files(BPMN), Map.of("tell", context -> {}));
+        Map<String, byte[]> files = new HashMap<>(files(BPMN));
+        files.put("grant.bpmn", files(GRANT).get("permits.bpmn"));
+        files.put("vetting.bpmn", files(VETTING).get("permits.bpmn"));
+        ServiceBundle bundle = new ServiceBundle("permits", files, Map.of("tell", context -> {}));
         node = (EngineNode) EngineNode.start(
                 new EngineConfig("engine-1", TrialDatabase.in(folder), clock, List.of(bundle), Map.of(), false),
                 ledger,
@@ -121,7 +162,7 @@ public final class DutyOffice implements AutoCloseable {
                 .replace("APPLY", "camunda:formRef=\"apply\" camunda:formRefBinding=\"deployment\"")
                 .replace("DECIDE", "camunda:formRef=\"decide\" camunda:formRefBinding=\"deployment\"")
                 .replaceAll(
-                        "\\[(\\w+)=(\\w*)]",
+                        "\\[(\\w+)=([\\w/ ]*)]",
                         "<extensionElements><camunda:properties><camunda:property name=\"$1\" value=\"$2\"/>"
                                 + "</camunda:properties></extensionElements>");
         return Workbench.files("permits.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
@@ -131,7 +172,7 @@ public final class DutyOffice implements AutoCloseable {
         return file(service, "6501");
     }
 
-    String file(String service, String district) {
+    public String file(String service, String district) {
         Map<String, Object> form = Map.of("district", district, "citizen", Moving.CITIZEN);
         return node.cases().start(FOUNDER, service, form, UUID.randomUUID().toString());
     }
@@ -141,10 +182,29 @@ public final class DutyOffice implements AutoCloseable {
         return node.processEngine()
                 .getTaskService()
                 .createTaskQuery()
-                .processInstanceBusinessKey(number)
+                .processInstanceIdIn(instances(number))
                 .taskDefinitionKey(element)
                 .singleResult()
                 .getId();
+    }
+
+    /** Id of the open external task of a case. */
+    public String work(String number) {
+        return node.processEngine()
+                .getExternalTaskService()
+                .createExternalTaskQuery()
+                .processInstanceIdIn(instances(number))
+                .singleResult()
+                .getId();
+    }
+
+    /** The case's own process, and those that it calls. */
+    private String[] instances(String number) {
+        String root = instance(number);
+        Stream<String> called =
+                node.processEngine().getRuntimeService().createProcessInstanceQuery().superProcessInstanceId(root).list().stream()
+                        .map(ProcessInstance::getId);
+        return Stream.concat(Stream.of(root), called).toArray(String[]::new);
     }
 
     String instance(String number) {
@@ -152,6 +212,7 @@ public final class DutyOffice implements AutoCloseable {
                 .getRuntimeService()
                 .createProcessInstanceQuery()
                 .processInstanceBusinessKey(number)
+                .rootProcessInstances()
                 .singleResult()
                 .getId();
     }

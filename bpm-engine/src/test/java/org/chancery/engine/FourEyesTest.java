@@ -2,8 +2,9 @@ package org.chancery.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.chancery.engine.DutyOffice.ALMIGHTY;
+import static org.chancery.engine.DutyOffice.CASHIER;
 import static org.chancery.engine.DutyOffice.CHIEF;
 import static org.chancery.engine.DutyOffice.COUNTER;
 import static org.chancery.engine.casework.Workbench.ADMIN;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.operaton.bpm.engine.ExternalTaskService;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.TaskService;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -132,6 +134,7 @@ class FourEyesTest {
                 "task.colleague-barred",
                 Bulk.dryRun(inboxes(), CHIEF, new Bulk.Request(Bulk.Act.REASSIGN, "p-li", all, false, both)));
         acts.forEach((code, bulk) -> {
+            assertThat(bulk.left()).as("by the dry run").isOne();
             while (bulk.left() > 0) {
                 bulk.proceed();
             }
@@ -261,6 +264,87 @@ class FourEyesTest {
         }
     }
 
+    @Test
+    void stepsOfACalledProcessAndOfItsCallerAreKeptApartWhicheverSaysSo() {
+        String number = office.file("grant");
+        standsIn(COUNTER, ALMIGHTY);
+        office.complete(COUNTER, number, "propose");
+        String read = office.task(number, "read");
+        office.refused("task.four-eyes", () -> office.tasks.complete(ALMIGHTY, read, Map.of()));
+        office.refused("task.four-eyes", () -> office.tasks.claim(COUNTER, read));
+        office.refused("task.colleague-barred", () -> office.duties.assign(ADMIN, read, "p-almighty"));
+        office.refused(
+                "task.four-eyes-course",
+                () -> Acting.as(
+                        ALMIGHTY,
+                        () -> runtime.createProcessInstanceModification(office.instance(number))
+                                .startBeforeActivity("sign")
+                                .cancelAllForActivity("vet")
+                                .execute()));
+        office.complete(AMR_LI, number, "read");
+
+        String trace = office.work(number);
+        workers().lock(trace, "w", 600_000);
+        office.refused("task.four-eyes", () -> Acting.as(ALMIGHTY, () -> workers().handleFailure(trace, "w", "", 1, 0)));
+        office.refused("task.nobody-acts", () -> workers().handleFailure(trace, "w", "", 1, 0));
+        Acting.as(CASHIER, () -> workers().handleFailure(trace, "w", "", 1, 0));
+        office.complete(ALMIGHTY, number, "sign");
+        office.refused("task.four-eyes", () -> office.complete(AMR_LI, number, "hand"));
+        office.complete(AMR_WANG, number, "hand");
+    }
+
+    @Test
+    void aFailureThatTheModelTakesForAnErrorIsTheWorkersVerdict() {
+        String number = office.file("grant");
+        office.complete(AMR_LI, number, "propose");
+        office.complete(AMR_WANG, number, "read");
+        String trace = office.work(number);
+        Acting.as(ALMIGHTY, () -> workers().lock(trace, "w", 600_000));
+        Acting.as(ALMIGHTY, () -> workers().handleFailure(trace, "w", "", 1, 0));
+        office.refused("task.four-eyes", () -> office.complete(ALMIGHTY, number, "sign"));
+    }
+
+    private static ExternalTaskService workers() {
+        return office.node.processEngine().getExternalTaskService();
+    }
+
+    @Test
+    void theJudgeNamesOnePersonInTwoProcessesOfACase() throws IOException {
+        String number = office.file("grant");
+        office.complete(AMR_LI, number, "propose");
+        String proposer = lastRecord().at("/actor/key").asText();
+        office.complete(AMR_WANG, number, "read");
+        String reader = lastRecord().at("/actor/key").asText();
+        String trace = office.work(number);
+        Acting.as(CASHIER, () -> workers().lock(trace, "w", 600_000));
+        Acting.as(CASHIER, () -> workers().handleBpmnError(trace, "w", "doubt"));
+        office.complete(ALMIGHTY, number, "sign");
+        office.complete(CHIEF, number, "hand");
+        String hander = lastRecord().at("/actor/key").asText();
+
+        assertThat(found(record -> record.replace(reader, proposer))).containsExactly("same-person read");
+        assertThat(found(record -> record.replace(hander, reader))).containsExactly("same-person hand");
+    }
+
+    @Test
+    void aStepOfAnotherProcessHasToBeThereAndToStay() {
+        assertThat(findings(DutyOffice.GRANT.replace("vetting/trace", "vetting/trice vetting/begun nothing/read")))
+                .hasSize(6)
+                .containsOnly("model.separate-from propose", "model.separate-from sign");
+        assertThat(findings(DutyOffice.VETTING.replace("\"trace\"", "\"track\"")))
+                .containsOnly("model.separate-needed vetting");
+        office.node.models().deploy(ADMIN, "alone", DutyOffice.files(DutyOffice.VETTING.replace("g1", "g0")));
+    }
+
+    private static List<String> findings(String sketch) {
+        return catchThrowableOfType(
+                        ModelRefused.class, () -> office.node.models().deploy(ADMIN, "mistaken", DutyOffice.files(sketch)))
+                .findings()
+                .stream()
+                .map(finding -> finding.code() + " " + finding.element())
+                .toList();
+    }
+
     private static JsonNode lastRecord() throws IOException {
         return new ObjectMapper()
                 .readTree(office.ledger.leaf(office.ledger.head().size() - 1).publicPart());
@@ -319,15 +403,11 @@ class FourEyesTest {
                 .replace("[separateFrom=approve]", "[separateFrom=inside]")
                 .replace("[separateFrom=outside]", "[separateFrom=fork]")
                 .replace("[defectsNotice=mend]", "[defectsNotice=papers]");
-        assertThatThrownBy(() -> office.node.models().deploy(ADMIN, "mistaken", DutyOffice.files(mistaken)))
-                .isInstanceOfSatisfying(
-                        ModelRefused.class,
-                        refused -> assertThat(refused.findings())
-                                .map(finding -> finding.code() + " " + finding.element())
-                                .containsExactly(
-                                        "model.separate-from approve",
-                                        "model.separate-from pay",
-                                        "model.separate-from inside",
-                                        "model.defects-notice tell"));
+        assertThat(findings(mistaken))
+                .containsExactly(
+                        "model.separate-from approve",
+                        "model.separate-from pay",
+                        "model.separate-from inside",
+                        "model.defects-notice tell");
     }
 }

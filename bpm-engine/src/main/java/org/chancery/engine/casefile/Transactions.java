@@ -9,6 +9,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.DatabaseAway;
 import org.chancery.engine.gate.GateRefused;
 import org.chancery.engine.gate.NeutralFailure;
+import org.operaton.bpm.engine.BadUserRequestException;
 import org.operaton.bpm.engine.OptimisticLockingException;
 import org.operaton.bpm.engine.SuspendedEntityInteractionException;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -58,6 +59,42 @@ public final class Transactions {
                     throw e;
                 }
             }
+        }
+    }
+
+    /**
+     * Does an act and takes it back whole. For acts that change the engine's own entities alone: of those nothing reaches
+     * the database before the commit, so a standby can tell too.
+     *
+     * @throws EngineException what the act was refused with
+     */
+    public void rehearse(Runnable act) {
+        try {
+            engine.getCommandExecutorTxRequired().execute(context -> {
+                try {
+                    act.run();
+                } catch (EngineException refusal) {
+                    throw new Rehearsed(refusal);
+                }
+                throw new Rehearsed(null);
+            });
+        } catch (Rehearsed over) {
+            if (over.getCause() instanceof EngineException refusal) {
+                throw refusal;
+            }
+        } catch (RuntimeException e) {
+            throw refusal(e);
+        }
+    }
+
+    /** Only an exception makes the engine roll back; one of this kind it does not log as an error. */
+    private static final class Rehearsed extends BadUserRequestException {
+
+        private static final long serialVersionUID = 1;
+
+        /** @param refusal null if there was none */
+        Rehearsed(EngineException refusal) {
+            super("a rehearsal is over", refusal);
         }
     }
 

@@ -18,6 +18,7 @@ import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.deadline.DeadlineDesk;
 import org.chancery.engine.deadline.Escalation;
 import org.chancery.engine.duty.DutyDesk;
+import org.chancery.engine.duty.LateJurisdictions;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.inbox.InboxDesk;
 import org.chancery.engine.login.LoginDesk;
@@ -58,6 +59,7 @@ record WorkplaceDesks(
         List<Runnable> rounds) {
 
     Workplace open() {
+        rounds.add(new LateJurisdictions(transactions, models.files(), config.clock(), LateJurisdictions.AT_A_TIME));
         return new Workplace(
                         inboxes(),
                         papers(),

@@ -127,6 +127,11 @@ public final class InboxDesk implements Inboxes {
     }
 
     @Override
+    public void rehearse(Actor actor, Move move) {
+        transactions.rehearse(() -> moves.make(actor, move));
+    }
+
+    @Override
     public List<Saved> saved(Actor actor) {
         return filters.of(actor);
     }

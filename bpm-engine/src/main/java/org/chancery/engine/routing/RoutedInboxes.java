@@ -93,6 +93,11 @@ public record RoutedInboxes(RunningShards shards) implements Inboxes {
     }
 
     @Override
+    public void rehearse(Actor actor, Move move) {
+        shards.ofId(move.taskId()).workplace().inboxes().rehearse(actor, move);
+    }
+
+    @Override
     public List<Saved> saved(Actor actor) {
         return main().saved(actor);
     }
