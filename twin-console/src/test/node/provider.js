@@ -8,7 +8,12 @@ import { text } from 'node:stream/consumers';
 import Provider from 'oidc-provider';
 
 const people = {
-  aygul: { name: 'Aygul Tursun', realm_access: { roles: ['offline_access', 'clerk'] }, groups: ['/amr'] },
+  aygul: {
+    name: 'Aygul Tursun',
+    preferred_username: 'a.tursun',
+    realm_access: { roles: ['offline_access', 'clerk'] },
+    groups: ['/amr'],
+  },
   erkin: { name: 'Erkin Sabir', resource_access: { chancery: { roles: ['audit'] } } },
   // has the name of a local account, and roles that nothing grants or that belong to another client
   admin: {

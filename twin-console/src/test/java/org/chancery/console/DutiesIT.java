@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
+import org.chancery.engine.Ratings;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.trial.Insistence;
 import org.junit.jupiter.api.AfterAll;
@@ -200,5 +201,31 @@ class DutiesIT {
                         .task()
                         .assignee())
                 .contains(actor("registrar2").personId());
+    }
+
+    @Test
+    void whoeverFollowedUpABadRatingDoesNotReviewTheAppeal() {
+        String rated = FiledCase.refused(office).number();
+        Ratings ratings = engine.workplace().ratings();
+        PATIENT.act(() -> ratings.rate(actor("founder"), rated, Ratings.Grade.DISSATISFIED, "", ""));
+        String number = ratings.of(actor("founder"), rated).orElseThrow().followUp().orElseThrow();
+        String note = "住所证明与申请不符";
+        for (Map<String, Object> entered : List.<Map<String, Object>>of(
+                Map.of("contactResult", "reached", "finding", "mistaken", "proof", "rater", "contactNote", note),
+                Map.of("answer", note),
+                Map.of("callBackResult", "dissatisfied", "callBackNote", note))) {
+            FiledCase.complete(office, "hotline", number, entered);
+        }
+        FiledCase.complete(office, "founder", number, Map.of("response", "appeal", "appealGround", note));
+
+        Page page = enter("hotline", "en");
+        page.navigate("inbox?task=" + engine.tasks().inbox(actor("hotline"), number).getFirst().id());
+        assertThat(page.locator(".handover .notice")).containsText("must be another person");
+        page.locator("#pick-all").check();
+        page.locator("#bulk-claim").click();
+        assertThat(page.locator(".bulk-sum")).hasText("Dry run of 1: 0 to change, 0 already so, 1 refused.");
+        assertThat(page.locator(".bulk-reasons summary")).containsText("You already had a hand in this case");
+        gallery.look(page, "appeal-barred", "en");
+        FiledCase.complete(office, "hotline2", number, Map.of("reviewDecision", "uphold", "reviewNote", note));
     }
 }

@@ -71,7 +71,7 @@ public final class CaseTable {
         }
     }
 
-    /** Empty if its service knows of none, or it was filed before they were noted. */
+    /** Empty if its service knows of none, or it was filed before they were noted and has not been seen to yet. */
     public Optional<String> jurisdiction(String number) {
         return Sql.ask(
                         connection,

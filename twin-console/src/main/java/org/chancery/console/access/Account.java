@@ -1,5 +1,6 @@
 package org.chancery.console.access;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -16,6 +17,7 @@ import org.chancery.engine.Actor;
  * @param roles what they may do in the system at large
  * @param groups candidate groups whose tasks they may take
  * @param demo whether this is one of the {@link DemoAccounts}, which may sign in under the demo profile only
+ * @param providerSubject the {@code sub} under which the identity provider knows the same person; empty if it does not
  */
 public record Account(
         String username,
@@ -25,7 +27,8 @@ public record Account(
         String organisation,
         Set<Actor.Role> roles,
         Set<String> groups,
-        boolean demo) {
+        boolean demo,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String providerSubject) {
 
     /** @throws NullPointerException if a member is missing; the message names it */
     public Account {
@@ -36,6 +39,20 @@ public record Account(
         names = Map.copyOf(present(names, "names"));
         roles = Set.copyOf(present(roles, "roles"));
         groups = Set.copyOf(present(groups, "groups"));
+        providerSubject = Objects.requireNonNullElse(providerSubject, "");
+    }
+
+    /** Of somebody whom no identity provider leads to. */
+    public Account(
+            String username,
+            String passwordHash,
+            String personId,
+            Map<String, String> names,
+            String organisation,
+            Set<Actor.Role> roles,
+            Set<String> groups,
+            boolean demo) {
+        this(username, passwordHash, personId, names, organisation, roles, groups, demo, "");
     }
 
     private static <T> T present(T member, String name) {
@@ -49,7 +66,7 @@ public record Account(
 
     /** The same without a name to show. */
     Account unnamed() {
-        return new Account(username, passwordHash, personId, Map.of(), organisation, roles, groups, demo);
+        return new Account(username, passwordHash, personId, Map.of(), organisation, roles, groups, demo, providerSubject);
     }
 
     @Override

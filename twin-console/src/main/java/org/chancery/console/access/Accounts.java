@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.DatabindException;
@@ -62,6 +63,9 @@ public final class Accounts {
                 if (byName.containsKey(key(account.username()))) {
                     throw new Unusable(file, "two accounts are named '" + account.username() + "'", null);
                 }
+                if (bySubject(account.providerSubject()).isPresent()) {
+                    throw new Unusable(file, "'" + account.username() + "' has another account's providerSubject", null);
+                }
                 index(account);
             }
         }
@@ -69,6 +73,19 @@ public final class Accounts {
 
     public Optional<Account> byName(String username) {
         return Optional.ofNullable(byName.get(key(username)));
+    }
+
+    /** The account that its operator has linked to this subject of the identity provider. */
+    Optional<Account> bySubject(String subject) {
+        return subject.isEmpty()
+                ? Optional.empty()
+                : linked().filter(account -> account.providerSubject().equals(subject))
+                        .findFirst();
+    }
+
+    Stream<Account> linked() {
+        return byName.values().stream()
+                .filter(account -> !account.providerSubject().isEmpty());
     }
 
     /** Every account of the file, in no order. */

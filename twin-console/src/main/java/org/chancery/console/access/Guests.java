@@ -26,6 +26,8 @@ final class Guests {
     /** The whole account travels in a cookie. */
     private static final int LONGEST_NAME = 80;
 
+    private static final String BASIS = "provider ";
+
     private final LoginSettings.Provider provider;
 
     /** Stands where the password's hash does: a log-in ends when the settings that it rested on change. */
@@ -40,7 +42,7 @@ final class Guests {
                                 grant.organisation(),
                                 new TreeSet<>(grant.groups()))
                         .toString());
-        this.basis = "provider "
+        this.basis = BASIS
                 + Fingerprint.of(Stream.concat(Stream.of(provider.issuer(), provider.clientId()), grants.sorted())
                         .collect(Collectors.joining("\n")));
     }
@@ -110,6 +112,10 @@ final class Guests {
                 .findFirst()
                 .map(name -> Map.of("und", name))
                 .orElse(Map.of());
+    }
+
+    static boolean made(Account account) {
+        return account.passwordHash().startsWith(BASIS);
     }
 
     /** Whether it was made under the settings of now. */

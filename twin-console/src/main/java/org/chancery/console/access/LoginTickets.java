@@ -23,7 +23,7 @@ final class LoginTickets {
 
     private final GroupCipher cipher;
     private final Accounts accounts;
-    private final Guests guests;
+    private final Identities identities;
     private final EndedLogins ended;
     private final Clock clock;
     private final Limits limits;
@@ -46,7 +46,7 @@ final class LoginTickets {
             boolean demo) {
         this.cipher = cipher;
         this.accounts = accounts;
-        this.guests = guests;
+        this.identities = new Identities(guests, accounts, demo);
         this.ended = ended;
         this.clock = clock;
         this.limits = limits;
@@ -55,6 +55,10 @@ final class LoginTickets {
 
     Limits limits() {
         return limits;
+    }
+
+    Identities identities() {
+        return identities;
     }
 
     /** For a person who has just signed in. */
@@ -121,7 +125,7 @@ final class LoginTickets {
     Optional<Account> named(LoginTicket ticket) {
         return ticket.guest().isEmpty()
                 ? accounts.byName(ticket.username())
-                : Optional.of(Guests.read(ticket.guest())).filter(guests::holds);
+                : Optional.of(Guests.read(ticket.guest())).filter(identities::holds);
     }
 
     /** Whether what was given to an account on this basis still lets it in. */

@@ -48,6 +48,7 @@ public class LoginView extends Screen implements BeforeEnterObserver {
         PASSKEYS_AWAY,
         PROVIDER_AWAY,
         PROVIDER_REFUSED,
+        NOT_LINKED,
         NO_GRANT
     }
 

@@ -48,7 +48,7 @@ final class ProviderLogin extends OncePerRequestFilter {
     private final DefaultOAuth2AuthorizationRequestResolver questions;
     private final HttpSessionOAuth2AuthorizationRequestRepository asked =
             new HttpSessionOAuth2AuthorizationRequestRepository();
-    private final Guests guests;
+    private final Identities identities;
     private final LastingLogin lasting;
     private final LoginJournal journal;
     private final Clock clock;
@@ -57,10 +57,15 @@ final class ProviderLogin extends OncePerRequestFilter {
     /** A provider that hangs must not hold all of the container's 200 threads. */
     private final Semaphore places = new Semaphore(32);
 
-    ProviderLogin(LoginSettings.Provider settings, LastingLogin lasting, LoginJournal journal, Clock clock) {
+    ProviderLogin(
+            LoginSettings.Provider settings,
+            Identities identities,
+            LastingLogin lasting,
+            LoginJournal journal,
+            Clock clock) {
         this.provider = new IdentityProvider(settings);
         this.codes = provider.codes();
-        this.guests = new Guests(settings);
+        this.identities = identities;
         this.lasting = lasting;
         this.journal = journal;
         this.clock = clock;
@@ -127,15 +132,17 @@ final class ProviderLogin extends OncePerRequestFilter {
 
     private void receive(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Optional<OidcUser> vouched = vouched(request, response);
-        Optional<Account> account = vouched.flatMap(user -> guests.account(user.getSubject(), user.getClaims()));
+        Optional<Account> account = vouched.flatMap(user -> identities.account(user.getSubject(), user.getClaims()));
         if (account.isPresent()) {
             lasting.admit(new SignedIn(account.get(), Way.PROVIDER), Optional.empty(), request, response);
             return;
         }
-        String person = vouched.map(user -> guests.pseudonym(user.getSubject())).orElse("");
+        String person = vouched.map(user -> identities.guests().pseudonym(user.getSubject()))
+                .orElse("");
         journal.failed(Way.PROVIDER, Outcome.REFUSED, person, ClientNetwork.of(request));
         LoginView.tell(
-                vouched.isPresent() ? LoginView.Trouble.NO_GRANT : LoginView.Trouble.PROVIDER_REFUSED,
+                vouched.map(user -> identities.trouble(user.getSubject(), user.getClaims()))
+                        .orElse(LoginView.Trouble.PROVIDER_REFUSED),
                 request,
                 response);
     }

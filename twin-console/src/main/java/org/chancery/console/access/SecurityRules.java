@@ -151,7 +151,8 @@ public class SecurityRules {
         // no bean of its own, which would stand before everything that is served
         LastingLogin lasting = new LastingLogin(tickets, open, journal, () -> engine.catchUp(CATCH_UP));
         if (settings.provider().isSet()) {
-            http.addFilterBefore(new ProviderLogin(settings.provider(), lasting, journal, clock), CsrfFilter.class);
+            http.addFilterBefore(
+                    new ProviderLogin(settings.provider(), tickets.identities(), lasting, journal, clock), CsrfFilter.class);
         }
         return http.addFilterBefore(lasting, AnonymousAuthenticationFilter.class)
                 .addFilterBefore(new PasskeyLogin(passkeys, lasting, journal), CsrfFilter.class)

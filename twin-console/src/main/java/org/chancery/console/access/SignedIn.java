@@ -32,9 +32,9 @@ public final class SignedIn implements UserDetails {
         return way;
     }
 
-    /** Whether an identity provider vouches for them, see {@link Guests}. */
+    /** Whether only an identity provider knows them, see {@link Guests}. */
     boolean isGuest() {
-        return way == Way.PROVIDER;
+        return way == Way.PROVIDER && Guests.made(account);
     }
 
     public Account account() {

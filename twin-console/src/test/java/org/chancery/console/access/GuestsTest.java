@@ -3,6 +3,8 @@ package org.chancery.console.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import org.chancery.console.access.LoginSettings.Grant;
 import org.chancery.console.access.LoginSettings.Provider;
 import org.chancery.engine.Actor.Role;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What the claims of a provider make of somebody. */
 class GuestsTest {
@@ -73,6 +76,34 @@ class GuestsTest {
                 .isEqualTo("p-d5f7517d-b483-f06d-16bc-4955d4c8aa7e")
                 .isEqualTo(guest.username());
         assertThat(at("https://other.example.org").pseudonym("f81d4fae")).isNotEqualTo(guest.personId());
+    }
+
+    @Test
+    void onlyTheOperatorsLinkLeadsToAnAccount(@TempDir Path folder) throws IOException {
+        Guests guests = guests(CLERK, AMR, CITIZENS);
+        Account earlier = guests.account("s", clerkOf("/amr")).orElseThrow();
+        Accounts accounts = new Accounts(folder);
+        accounts.put(List.of(linked("liu", "", false)));
+        assertThat(Files.readString(folder.resolve("accounts.json")))
+                .as("the last release reads it")
+                .doesNotContain("providerSubject");
+        Identities identities = new Identities(guests, accounts, false);
+        assertThat(identities.holds(earlier)).isTrue();
+
+        accounts.put(List.of(linked("liu", "s", false), linked("admin", "d", true)));
+        assertThat(identities.holds(earlier)).isFalse();
+        assertThat(identities.account("s", Map.of())).map(Account::personId).contains("p-liu");
+        assertThat(identities.account("d", Map.of())).as("of the demo").isEmpty();
+        assertThat(identities.account("citizen", Map.of("preferred_username", "liu")))
+                .map(Account::personId)
+                .contains(guests.pseudonym("citizen"));
+
+        accounts.put(List.of(linked("zhao", "s", false)));
+        assertThatThrownBy(() -> new Accounts(folder)).hasMessageContaining("another account's providerSubject");
+    }
+
+    private static Account linked(String name, String subject, boolean demo) {
+        return new Account(name, "hash", "p-" + name, Map.of(), "amr", Set.of(Role.CLERK), Set.of(), demo, subject);
     }
 
     @Test

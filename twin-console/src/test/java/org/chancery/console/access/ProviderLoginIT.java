@@ -69,7 +69,22 @@ class ProviderLoginIT {
 
             assertThat(visit(door(issuer, true), address -> address, Duration.ZERO))
                     .isEqualTo("/");
+            isOnePersonByEitherWay(issuer);
         }
+    }
+
+    /** Or she could check by one way and approve by the other. */
+    private void isOnePersonByEitherWay(String issuer) throws Exception {
+        String file = """
+                [{"username": "a.tursun", "passwordHash": "hash", "personId": "p-tursun", "names": {},
+                  "organisation": "amr", "roles": ["CLERK"], "groups": ["amr"]%s}]""";
+        Files.writeString(folder.resolve("accounts.json"), file.formatted(""));
+        assertThat(visit(door(issuer, true), address -> address, Duration.ZERO)).endsWith("NOT_LINKED");
+
+        Files.writeString(folder.resolve("accounts.json"), file.formatted(", \"providerSubject\": \"aygul\""));
+        assertThat(visit(door(issuer, true), address -> address, Duration.ZERO)).isEqualTo("/");
+        assertThat(SignedIn.actor().personId()).isEqualTo("p-tursun");
+        assertThat(SignedIn.current().isGuest()).isFalse();
     }
 
     private ProviderLogin door(String issuer, boolean singleSignOn) throws Exception {
@@ -92,7 +107,7 @@ class ProviderLoginIT {
                 false);
         LoginJournal journal = new LoginJournal(report -> {}, "voter", clock);
         LastingLogin lasting = new LastingLogin(tickets, new OpenLogins(tickets, none, journal, 0), journal, () -> {});
-        return new ProviderLogin(settings, lasting, journal, clock);
+        return new ProviderLogin(settings, tickets.identities(), lasting, journal, clock);
     }
 
     /** @return where the browser is sent in the end */
