@@ -1,4 +1,5 @@
 import { clearFacts } from './clearfacts.js';
+import { clockReport } from './clockreport.js';
 import { code, facts, make, moment, zoneName } from './dom.js';
 import { isPlain } from './model.js';
 import { membersOf } from './receipt.js';
@@ -26,14 +27,25 @@ export class CaseReport {
     this.words = new ValueWords(report, this.titles);
   }
 
+  /** Each record with its entry, and those of its transitions that are of this case. */
+  records() {
+    return this.found.steps.map(({ receipt }) => {
+      const record = membersOf(receipt);
+      const transitions = (record.transitions ?? []).filter((each) => (each.case ?? record.case) === this.found.subject);
+      return { transitions, time: record.time, org: record.actor?.org, index: receipt.index };
+    });
+  }
+
   /** Transitions of this case with their record and entry. */
   transitions() {
-    return this.found.steps.flatMap(({ receipt }) => {
-      const record = membersOf(receipt);
-      return (record.transitions ?? [])
-        .filter((each) => (each.case ?? record.case) === this.found.subject)
-        .map((each) => ({ ...each, time: each.at ?? record.time, org: record.actor?.org, index: receipt.index }));
-    });
+    return this.records().flatMap(({ transitions, time, org, index }) =>
+      transitions.map((each) => ({ ...each, time: each.at ?? time, org, index })),
+    );
+  }
+
+  /** All that a page says of a case above its entries. */
+  body() {
+    return [this.heading(), ...this.fields(), ...clockReport(this), ...this.steps()];
   }
 
   heading() {

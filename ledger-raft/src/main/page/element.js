@@ -171,7 +171,7 @@ export class ChanceryVerify extends HTMLElement {
       const told = new CaseReport(found, report, this.language);
       const leads = this.hint('page.address', found.data.address);
       const acts = report.keyActs(found.acts);
-      this.show(run, words, ...file, leads, told.heading(), ...told.fields(), ...told.steps(), ...acts, told.entries());
+      this.show(run, words, ...file, leads, ...told.body(), ...acts, told.entries());
       return;
     }
     const details = found.receipt ? report.details(found) : [];

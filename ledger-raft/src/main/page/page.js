@@ -37,7 +37,7 @@ export class CasePage {
     if (found?.verdict === 'valid') {
       if (this.trusted === found.data.key) words.append(make('p', { textContent: say('valid.condition') }));
       const told = new CaseReport(found, report, language);
-      nodes.push(told.heading(), ...told.fields(), ...told.steps(), this.address(say, found), told.entries());
+      nodes.push(...told.body(), this.address(say, found), told.entries());
     }
     nodes.push(...report.keyActs(found?.acts ?? trust?.acts ?? []));
     nodes.push(this.keyBox(say), make('p', { className: 'hint', textContent: say('shell') }));

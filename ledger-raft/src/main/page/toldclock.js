@@ -1,0 +1,138 @@
+import { dayOf, instant, offsets, period, timeOfDay, ToldDays } from './tolddays.js';
+
+/*
+ * Follows the legal clock of one case through its public records and counts its dates again (ADR 0033), rule by rule as
+ * org.chancery.ledger.ToldClock does.
+ */
+
+/** No transaction lasts longer, and clocks of a group's members differ by less. */
+const LEEWAY = 10 * 60_000;
+
+const MOST_GROUNDS = 32;
+
+const text = (value) => (typeof value === 'string' ? value : '');
+const members = (value) => (value?.constructor === Object ? value : {});
+const days = (value) => new Set(Array.isArray(value) ? value.map((day) => dayOf(text(day))) : []);
+
+function need(fits) {
+  if (!fits) throw new RangeError('it fits nothing that was told before');
+}
+
+export class ToldClock {
+  /** @type {{promised: number, statutory: number}|undefined} as they were counted here; none without a clock */
+  dates;
+
+  /** @type {{ground: string, from: number, until: number}[]} since it was last started */
+  pauses = [];
+
+  /** The transition that told dates last. */
+  lastDates = {};
+
+  /**
+   * Takes the case's transitions of one record.
+   *
+   * @param {string} time of the record
+   * @returns whether all that they tell of the clock follows
+   */
+  follows(transitions, time) {
+    this.sound = true;
+    for (const told of transitions) {
+      try {
+        this.take(told, time);
+      } catch (error) {
+        if (!(error instanceof RangeError)) throw error;
+        this.sound = false;
+      }
+    }
+    this.hold(!this.datesOwed);
+    this.datesOwed = false;
+    return this.sound;
+  }
+
+  take(told, time) {
+    const act = {
+      'clock-started': this.start,
+      'clock-paused': this.pause,
+      'clock-resumed': this.resume,
+      'clock-lapsed': this.resume,
+      'clock-extended': this.extend,
+      'clock-escalated': this.escalate,
+      deadlines: this.terms && this.count, // dates of a case that has no clock follow from nothing
+      __proto__: null,
+    }[text(told.type)];
+    act?.call(this, told, instant(text(time)));
+  }
+
+  hold(lawful) {
+    this.sound &&= lawful;
+  }
+
+  start(told, recorded) {
+    const listed = Object.entries(members(told.grounds));
+    need(listed.length <= MOST_GROUNDS);
+    this.terms = {
+      from: instant(text(told.from)),
+      offset: offsets(text(told.zone)),
+      closing: timeOfDay(text(told.closing)),
+      promised: period(text(told.promised)),
+      statutory: period(text(told.statutory)),
+      extension: text(told.extension) === '' ? undefined : period(told.extension),
+      grounds: new Map(listed.map(([ground, longest]) => [ground, period(text(longest))])),
+    };
+    this.hold(this.terms.from <= recorded + LEEWAY);
+    Object.assign(this, { dates: undefined, pauses: [], escalated: new Set(), datesOwed: true });
+    Object.assign(this, { paused: false, justPaused: false, extended: false });
+  }
+
+  pause(told, recorded) {
+    need(this.dates && this.pauses.length < MOST_GROUNDS);
+    const pause = { ground: text(told.ground), from: instant(text(told.from)), until: instant(text(told.until)) };
+    const listed = this.terms.grounds.has(pause.ground);
+    this.hold(listed && this.pauses.every(({ ground }) => ground !== pause.ground));
+    this.hold(!this.paused || pause.from > this.pauses.at(-1).until);
+    this.hold(pause.from <= this.dates.statutory && Math.abs(pause.from - recorded) <= LEEWAY);
+    this.pauses.push(pause);
+    Object.assign(this, { paused: true, justPaused: listed, datesOwed: true });
+  }
+
+  resume(told, recorded) {
+    need(this.paused);
+    const until = instant(text(told.until));
+    const last = this.pauses.at(-1);
+    this.hold(until <= recorded + LEEWAY && until <= last.until);
+    this.datesOwed ||= until < last.until;
+    last.until = Math.min(until, last.until);
+    this.paused = false;
+  }
+
+  extend(told, recorded) {
+    need(this.dates);
+    this.hold(!this.extended && this.terms.extension !== undefined && recorded - LEEWAY <= this.dates.statutory);
+    Object.assign(this, { extended: true, datesOwed: true });
+  }
+
+  escalate({ limit }, recorded) {
+    need(this.dates && (limit === 'PROMISED' || limit === 'STATUTORY'));
+    this.hold(!this.escalated.has(limit) && recorded + LEEWAY >= this.dates[limit.toLowerCase()]);
+    this.escalated.add(limit);
+  }
+
+  count(told) {
+    const { terms, pauses } = this;
+    Object.assign(this, { lastDates: told, datesOwed: false });
+    const calendar = new ToldDays(terms, days(told.off), days(told.work));
+    if (this.justPaused) {
+      this.justPaused = false;
+      const pause = pauses.at(-1);
+      const latest = calendar.end(pause.from, terms.grounds.get(pause.ground), []);
+      this.hold(!this.paused || pause.until === latest);
+      pause.until = Math.min(pause.until, latest);
+    }
+    const more = (this.extended && terms.extension?.days) || 0;
+    const statutory = calendar.end(terms.from, { ...terms.statutory, days: terms.statutory.days + more }, pauses);
+    const promised = Math.min(calendar.end(terms.from, terms.promised, pauses), statutory);
+    this.dates = { promised, statutory };
+    const stated = members(told.facts);
+    this.hold(instant(text(stated.promised)) === promised && instant(text(stated.statutory)) === statutory);
+  }
+}
