@@ -85,6 +85,16 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: Callers were told that an outcome was not known; the quorum was lost in the middle.
+      - alert: ChanceryCalendarEnds
+        expr: min(chancery_calendar_left_days{status="any"}) < 120
+        labels: {severity: ticket}
+        annotations:
+          summary: The holiday calendars end soon. What needs a deadline beyond them is refused, applications among it.
+      - alert: ChanceryCalendarProvisional
+        expr: min(chancery_calendar_left_days{status="official"}) < 30
+        labels: {severity: ticket}
+        annotations:
+          summary: Deadlines are, or soon will be, counted without the State Council's notice; add that year's calendar.
       - alert: ChanceryIncidents
         expr: max(chancery_incidents) > 0
         for: 15m

@@ -6,6 +6,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 
 /**
  * How the office counts days; the engine knows no calendar. A day is counted if the clock runs when the office closes.
@@ -29,6 +30,9 @@ public interface Counting {
 
     /** What the calendar says of the days after that of {@code from}, up to that of {@code end}. */
     Excerpt calendar(Instant from, Instant end);
+
+    /** The same of each whole year that has a calendar. */
+    SortedMap<Integer, Excerpt> years();
 
     /**
      * All that a stranger needs of the calendar to count again.

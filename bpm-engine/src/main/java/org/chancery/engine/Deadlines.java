@@ -136,6 +136,8 @@ public interface Deadlines {
             boolean mine) {
 
         public enum Reason {
+            /** A process operator has suspended the case; its clock runs on. */
+            SUSPENDED,
             /** A step that runs by itself has failed. */
             STUCK,
             APPLICANT,

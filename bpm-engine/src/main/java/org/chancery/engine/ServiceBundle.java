@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -10,9 +11,21 @@ import java.util.Optional;
  * @param resources file name to content, see {@link Models#deploy}
  * @param works name to work; a model calls it as {@code camunda:delegateExpression="${name}"}
  * @param counting how the office counts days, if its works start clocks; the same for all services of a node
+ * @param limits by process key, those with which its works start clocks: a case of an earlier release, which has dates
+ *     alone, gets a clock with the first that gives just these dates
  */
 public record ServiceBundle(
-        String name, Map<String, byte[]> resources, Map<String, Work> works, Optional<Counting> counting) {
+        String name,
+        Map<String, byte[]> resources,
+        Map<String, Work> works,
+        Optional<Counting> counting,
+        Map<String, List<Limits>> limits) {
+
+    /** Of a service that has no cases from before there were clocks. */
+    public ServiceBundle(
+            String name, Map<String, byte[]> resources, Map<String, Work> works, Optional<Counting> counting) {
+        this(name, resources, works, counting, Map.of());
+    }
 
     /** Of a service that starts no clocks. */
     public ServiceBundle(String name, Map<String, byte[]> resources, Map<String, Work> works) {
@@ -22,5 +35,6 @@ public record ServiceBundle(
     public ServiceBundle {
         resources = Map.copyOf(resources);
         works = Map.copyOf(works);
+        limits = Map.copyOf(limits);
     }
 }

@@ -24,7 +24,7 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.persistence.entity.JobEntity;
 import org.operaton.bpm.engine.runtime.Job;
 
-/** Jobs and timers run at the leader alone, and the next one takes up what a dead one held. */
+/** Jobs, timers and escalations run at the leader alone, and the next one takes up what a dead one held. */
 class JobFailoverIT extends OnThreeNodes {
 
     private static final String BPMN = """
@@ -46,6 +46,10 @@ class JobFailoverIT extends OnThreeNodes {
                 <camunda:executionListener event="end" delegateExpression="${work}"/></extensionElements>
               <timerEventDefinition><timeDuration>PT2S</timeDuration></timerEventDefinition>
             </intermediateCatchEvent>""";
+    private static final String CLOCKED = """
+            <userTask id="later" camunda:candidateGroups="amr" camunda:formRef="apply"
+              camunda:formRefBinding="deployment"><extensionElements>
+              <camunda:executionListener event="start" delegateExpression="${clock}"/></extensionElements></userTask>""";
     private static final String FORM = """
             {"id":"apply","components":[{"type":"textfield","key":"company","properties":{"privacy":"public"}}]}""";
 
@@ -61,8 +65,12 @@ class JobFailoverIT extends OnThreeNodes {
                 Workbench.files(
                         "job.bpmn", BPMN.formatted("job", JOB),
                         "timer.bpmn", BPMN.formatted("timer", TIMER),
+                        "clocked.bpmn", BPMN.formatted("clocked", CLOCKED),
                         "apply.form", FORM),
-                Map.of("work", context -> work(node, quorum.ledger(), context)));
+                Map.of(
+                        "work", context -> work(node, quorum.ledger(), context),
+                        "clock", context -> context.startClock(Limits.of("amr", Limits.Days.working(1)))),
+                Optional.of(new DaysOfASecond()));
         EngineConfig.Database database =
                 new EngineConfig.Database.H2(folder(node).resolve("engine"));
         EngineConfig config =
@@ -90,14 +98,17 @@ class JobFailoverIT extends OnThreeNodes {
     }
 
     @Test
-    void aLockedJobAndATimerTakeEffectOnceUnderTheNextLeader() throws Exception {
+    void aLockedJobATimerAndAnEscalationTakeEffectOnceUnderTheNextLeader() throws Exception {
+        String toldBefore = late("ash");
         String job = Moving.file(engine(1), FOUNDER, "job", Map.of("company", "oak"));
         holderOf(job);
         await(
                 "each node knows of a lock that outlasts our patience",
                 () -> nodes.keySet().stream().allMatch(this::hasLongLock));
         awaitOneExecutor();
+        awaitEscalated(toldBefore);
         String timer = Moving.file(engine(1), FOUNDER, "timer", Map.of("company", "elm"));
+        String dueMeanwhile = late("yew");
 
         nodes.remove(holderOf(job)).die();
 
@@ -107,6 +118,7 @@ class JobFailoverIT extends OnThreeNodes {
                         .allMatch(node ->
                                 engine(node).catchUp(PATIENCE) && jobs(node).isEmpty()));
         awaitOneExecutor();
+        awaitEscalated(late("fir")); // the new leader has gone round, and the longest due come first
         for (int node : nodes.keySet()) {
             ShardedEngine engine = engine(node);
             for (String number : List.of(job, timer)) {
@@ -119,8 +131,32 @@ class JobFailoverIT extends OnThreeNodes {
             }
             assertThat(Stream.of(job, timer).map(number -> Moving.variable(engine, number, "serial")))
                     .containsExactlyInAnyOrder(1L, 2L);
+            assertThat(Stream.of(toldBefore, dueMeanwhile))
+                    .allSatisfy(number ->
+                            assertThat(escalations(engine, number)).containsExactly("PROMISED", "STATUTORY"));
             LicenceNode.agrees(engine);
         }
+    }
+
+    /** Files a case whose limits are over in a second. */
+    private String late(String company) {
+        return Moving.file(engine(nodes.keySet().iterator().next()), FOUNDER, "clocked", Map.of("company", company));
+    }
+
+    private void awaitEscalated(String number) throws InterruptedException {
+        await(
+                "each node knows that it is late",
+                () -> nodes.keySet().stream()
+                        .map(this::engine)
+                        .allMatch(engine -> engine.catchUp(PATIENCE)
+                                && !escalations(engine, number).isEmpty()));
+    }
+
+    private static List<Object> escalations(Engine engine, String number) {
+        return engine.cases().trail(AUDITOR, number).stream()
+                .filter(step -> step.transition().equals("clock-escalated"))
+                .map(step -> step.details().get("limit"))
+                .toList();
     }
 
     /** The leader, once the job of this case is blocked there. */

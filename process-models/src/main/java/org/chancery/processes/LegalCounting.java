@@ -6,6 +6,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.chancery.engine.Counting;
@@ -48,11 +49,21 @@ public record LegalCounting(LegalClock clock) implements Counting {
 
     @Override
     public Excerpt calendar(Instant from, Instant end) {
+        return excerpt(clock.day(from).plusDays(1), clock.day(end).plusDays(1));
+    }
+
+    @Override
+    public SortedMap<Integer, Excerpt> years() {
+        SortedMap<Integer, Excerpt> years = new TreeMap<>();
+        for (int year : clock.calendar().years()) {
+            years.put(year, excerpt(LocalDate.ofYearDay(year, 1), LocalDate.ofYearDay(year + 1, 1)));
+        }
+        return years;
+    }
+
+    private Excerpt excerpt(LocalDate first, LocalDate after) {
         HolidayCalendar calendar = clock.calendar();
-        List<LocalDate> days = clock.day(from)
-                .plusDays(1)
-                .datesUntil(clock.day(end).plusDays(1))
-                .toList();
+        List<LocalDate> days = first.datesUntil(after).toList();
         return counted(() -> {
             Map<Integer, String> years = new TreeMap<>();
             days.forEach(day -> years.put(day.getYear(), calendar.hash(day)));

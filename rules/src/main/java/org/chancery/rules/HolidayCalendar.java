@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class HolidayCalendar {
 
-    private static final List<Integer> SHIPPED = List.of(2025, 2026, 2027);
+    private static final List<Integer> SHIPPED = List.of(2025, 2026, 2027, 2028);
 
     private final Map<Integer, CalendarYear> years;
 
@@ -80,6 +81,11 @@ public final class HolidayCalendar {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the calendar " + file, e);
         }
+    }
+
+    /** Those that have a file. */
+    public Set<Integer> years() {
+        return years.keySet();
     }
 
     /** The last day that can be counted. */

@@ -76,13 +76,13 @@ class LegalClockTest {
 
     @Test
     void failsClosedBeyondTheCalendars() {
-        assertThatThrownBy(() -> clock.workingDays(shanghai("2027-12-31T09:00"), 1))
+        assertThatThrownBy(() -> clock.workingDays(shanghai("2028-12-31T09:00"), 1))
                 .isInstanceOf(NoCalendarException.class)
-                .hasMessage("no calendar for 2028");
+                .hasMessage("no calendar for 2029");
         assertThatThrownBy(() -> clock.workingDays(shanghai("2024-12-30T09:00"), 1))
                 .hasMessage("no calendar for 2024");
-        assertThatThrownBy(() -> clock.calendarDays(shanghai("2027-12-30T09:00"), 15, Roll.NONE))
-                .hasMessage("no calendar for 2028");
+        assertThatThrownBy(() -> clock.calendarDays(shanghai("2028-12-30T09:00"), 15, Roll.NONE))
+                .hasMessage("no calendar for 2029");
         assertThatThrownBy(() -> clock.workingDays(shanghai("2026-11-23T09:00"), 0))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.chancery.console.clock.SetClock;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Deadlines;
@@ -54,6 +55,7 @@ class ClockIT {
             Page founder = office.person("founder", "en", ColorScheme.LIGHT, 1280, 800);
             founder.navigate("case/" + number);
             assertThat(founder.locator(".clock-line")).hasText("About to be late1 working day left");
+            hasIcon(founder.locator(".clock-line .clock-tag"), "warning");
             assertThat(founder.locator(".clock-why"))
                     .containsText("behind one other case; an answer is promised by Tuesday 24 November 2026.");
             founder.locator(".clock summary").click();
@@ -115,7 +117,14 @@ class ClockIT {
         assertThat(head.locator(".rows .case-number")).hasText(late);
         head.reload();
         assertThat(head.locator(".rows .clock-tag")).hasText("已超承诺期限");
+        hasIcon(head.locator(".rows .clock-tag"), "late");
         gallery.look(head, "deadlines", "zh-CN");
+    }
+
+    /** Colour never speaks alone. */
+    private static void hasIcon(Locator tag, String icon) {
+        assertThat(tag).hasAttribute("data-icon", icon);
+        assertThat(tag).hasCSS("--icon", Pattern.compile("svg"));
     }
 
     private static void opensTheClock(Office office, Page head, String number) {

@@ -9,14 +9,18 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.SelectOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineNode;
+import org.chancery.engine.Shards;
 import org.chancery.engine.Tasks;
+import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.trial.Insistence;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +30,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /** A morning at the registry's inbox; pictures are left in target/screens. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -113,7 +120,8 @@ class InboxBrowserIT {
         colleague.keyboard().press("Enter");
         lists(colleague, TAMARISK);
         assertThat(colleague.locator(".task-list input")).not().isChecked();
-        assertThat(colleague.locator("#inbox-cases a")).hasAttribute("href", Pattern.compile("cases/" + tamarisk));
+        assertThat(colleague.locator("#inbox-cases a")).hasAttribute("href", "case/" + tamarisk);
+        gallery.look(colleague, "inbox-found", "zh-CN");
     }
 
     @Test
@@ -194,5 +202,35 @@ class InboxBrowserIT {
         assertThat(chief.locator(".bulk-bar label")).hasText("Select all 3 that match");
         assertThat(chief.locator(".task-list .task-holder"))
                 .hasText(new String[] {"Taken on by Wang Min", "Taken on by Wang Min", "Not taken yet"});
+    }
+
+    @Test
+    @Order(9)
+    void whatIsMineAndOverdueInOneDistrictIsTwoClicksAway() {
+        held("乌鲁木齐白桦软件有限公司", "650103", -1);
+        held("乌鲁木齐雪松软件有限公司", "650102", -1);
+        held("乌鲁木齐沙枣软件有限公司", "650103", 1);
+        Page clerk = office.person("registrar");
+        clerk.locator("#list-MINE_OVERDUE").click();
+        lists(clerk, "乌鲁木齐白桦软件有限公司", "乌鲁木齐雪松软件有限公司");
+        clerk.locator("#place-650103").click();
+        lists(clerk, "乌鲁木齐白桦软件有限公司");
+    }
+
+    /** Files a case whose task the registrar holds, due in so many days. */
+    private static void held(String company, String division, int days) {
+        String number = file(company, Map.of("division", division, "address", company + "路1号"));
+        Actor registrar = FiledCase.actor(office, "registrar");
+        Tasks tasks = office.part(Engine.class).tasks();
+        String id = tasks.inbox(registrar, number).getFirst().id();
+        PATIENT.act(() -> tasks.claim(registrar, id));
+        EngineNode node = (EngineNode) office.part(Shards.class).engine(Shards.MAIN);
+        Transactions transactions = new Transactions(
+                (ProcessEngineConfigurationImpl) node.processEngine().getProcessEngineConfiguration());
+        PATIENT.act(() -> transactions.run(connection -> {
+            TaskEntity task = Context.getCommandContext().getTaskManager().findTaskById(id);
+            task.setDueDate(Date.from(Instant.now().plus(Duration.ofDays(days))));
+            return task;
+        }));
     }
 }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
@@ -105,6 +106,13 @@ final class CaseDesk implements Cases {
                 actor,
                 caseNumber,
                 (file, sight) -> NamedStaff.in(trail.of(connection, file, sight), connection, file)));
+    }
+
+    /** For the engine itself: what anybody can read of a case in its records. */
+    List<Step> publicTrail(String caseNumber) {
+        Sight none = new Sight(false, Set.of(), Optional.of(Set.of()));
+        return transactions.run(connection -> trail.of(
+                connection, new CaseTable(connection).byNumber(caseNumber).orElseThrow(), none));
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.cluster.Desks;
 import org.chancery.engine.conformance.CaseJudgement;
+import org.chancery.engine.deadline.CalendarRecords;
 import org.chancery.engine.erasure.CarryingOut;
 import org.chancery.engine.erasure.Certificates;
 import org.chancery.engine.erasure.ErasureDesk;
@@ -226,14 +227,15 @@ public final class Casework {
                                         new NodeDesk(transactions, config.clock(), members.roster(), upgrades))),
                 new Rounds(rounds),
                 // new models may name work that nodes of the last release do not have
-                () -> upgrades.whenNewest(() -> deployServices(models)),
+                () -> upgrades.whenNewest(() -> deployServices(models, transactions)),
                 models);
     }
 
-    /** Further shards adopt them. */
-    private void deployServices(DeployedModels models) {
+    /** Further shards adopt them, and count by the same calendars. */
+    private void deployServices(DeployedModels models, Transactions transactions) {
         if (shard.isMain()) {
             config.services().forEach(service -> models.deploy(service.name(), service.resources()));
+            config.counting().ifPresent(new CalendarRecords(transactions, config.clock())::tell);
         }
     }
 }

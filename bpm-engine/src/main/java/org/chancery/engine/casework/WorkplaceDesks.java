@@ -1,12 +1,15 @@
 package org.chancery.engine.casework;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.Deadlines;
 import org.chancery.engine.Duties;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.Inboxes;
+import org.chancery.engine.Limits;
 import org.chancery.engine.Notices;
 import org.chancery.engine.Operations;
 import org.chancery.engine.Papers;
@@ -17,6 +20,7 @@ import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.deadline.DeadlineDesk;
 import org.chancery.engine.deadline.Escalation;
+import org.chancery.engine.deadline.OlderClocks;
 import org.chancery.engine.duty.DutyDesk;
 import org.chancery.engine.duty.LateJurisdictions;
 import org.chancery.engine.gate.PrivatePart;
@@ -85,6 +89,11 @@ record WorkplaceDesks(
     }
 
     private Deadlines deadlines() {
+        Map<String, List<Limits>> limits = new HashMap<>();
+        config.services().forEach(service -> limits.putAll(service.limits()));
+        config.counting()
+                .map(days -> new OlderClocks(transactions, cases::publicTrail, limits, days, config.clock()))
+                .ifPresent(rounds::add);
         rounds.add(new Escalation(transactions, config.clock()));
         return new DeadlineDesk(transactions, rights, models.files(), config.counting(), config.clock());
     }

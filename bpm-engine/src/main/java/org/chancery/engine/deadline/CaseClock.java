@@ -3,6 +3,7 @@ package org.chancery.engine.deadline;
 import java.sql.Connection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.Counting;
@@ -19,7 +20,7 @@ import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 /** The clock of one case within the running transaction, which has it to itself: rows, record and process together. */
 public final class CaseClock {
 
-    private static final int SINCE_VERSION = 2;
+    static final int SINCE_VERSION = 2;
 
     private final Connection connection;
     private final ClockTable table;
@@ -65,6 +66,31 @@ public final class CaseClock {
         noteIfLate();
         record.started(course, counting);
         return keep(course, counting).provisional();
+    }
+
+    /**
+     * Gives an open case that has dates alone the clock from which just these follow. No date moves: if none of
+     * these limits gives them, since the calendar has changed, the case stays as it is.
+     *
+     * @param from when its dates were set
+     */
+    void adopt(Instant from, List<Limits> possible, Counting counting) {
+        Optional<Dates> alone = kept.filter(one -> one.course().isEmpty() && one.ended().isEmpty())
+                .map(Kept::dates);
+        if (alone.isEmpty()) {
+            return;
+        }
+        for (Limits limits : possible) {
+            Course course = Course.started(limits, from);
+            Counted counted = count(course, counting);
+            if (Arrays.stream(Limit.values())
+                    .allMatch(limit -> counted.dates().of(limit).equals(alone.get().of(limit)))) {
+                record.started(course, counting);
+                table.put(number, course, counted.dates(), true);
+                record.dates(counted.dates(), counted.calendar());
+                return;
+            }
+        }
     }
 
     /** Gives a case dates alone. */
@@ -117,11 +143,15 @@ public final class CaseClock {
         keep(course().lengthened(), counting);
     }
 
-    /** Records what has come about by time alone. The row says what was recorded, so no leader does it again. */
-    void catchUp() {
+    /**
+     * Records what has come about by time alone. The row says what was recorded, so no leader does it again.
+     *
+     * @return whether a pause has run out
+     */
+    boolean catchUp() {
         if (kept.orElseThrow().ended().isPresent()) {
             table.rest(number);
-            return;
+            return false;
         }
         Dates dates = kept.get().dates();
         Course course = course();
@@ -138,6 +168,7 @@ public final class CaseClock {
         if (!course.equals(course())) {
             table.put(number, course, dates, false);
         }
+        return course().open() && !course.open();
     }
 
     private Course course() {

@@ -55,13 +55,16 @@ record ClockRecord(CaseTransitions transitions) {
 
     /** The dates that follow from all that was told before, and the calendar by which they do. */
     void dates(Dates dates, Counting.Excerpt excerpt) {
+        transitions.add(telling(transitions.deadlinesOf(dates.promised(), dates.statutory()), excerpt));
+    }
+
+    static Transition telling(Transition transition, Counting.Excerpt excerpt) {
         Map<String, Object> calendar = new TreeMap<>();
         excerpt.years().forEach((year, hash) -> calendar.put(year.toString(), hash));
-        transitions.add(transitions
-                .deadlinesOf(dates.promised(), dates.statutory())
+        return transition
                 .with("calendar", calendar)
                 .with("off", texts(excerpt.off()))
-                .with("work", texts(excerpt.work())));
+                .with("work", texts(excerpt.work()));
     }
 
     private Transition of(String type, Pause pause) {

@@ -28,8 +28,9 @@ public record Escalation(Transactions transactions, InstantSource clock) impleme
         try {
             transactions.run(connection -> {
                 CaseFile file = new CaseTable(connection).byNumber(number).orElseThrow();
-                new CaseClock(connection, number, file.rootId(), clock.instant()).catchUp();
-                Herald.ofChange(number, clock); // of a pause that has run out
+                if (new CaseClock(connection, number, file.rootId(), clock.instant()).catchUp()) {
+                    Herald.ofChange(number, clock);
+                }
                 return number;
             });
         } catch (EngineException.Failed e) { // it stays the first in line, and must not keep the others waiting

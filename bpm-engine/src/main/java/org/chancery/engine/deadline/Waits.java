@@ -16,6 +16,7 @@ import org.chancery.engine.Deadlines.Waiting.Reason;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.model.DeployedFiles;
+import org.operaton.bpm.engine.impl.persistence.entity.SuspensionState;
 
 /** What a running case waits for, read from its tokens and the queue of the department. */
 record Waits(Connection connection, DeployedFiles files) {
@@ -23,6 +24,8 @@ record Waits(Connection connection, DeployedFiles files) {
     /** Of executions only those of whole processes name their root. */
     private static final String OF_CASE = " join ACT_RU_EXECUTION e on e.ID_ = t.EXECUTION_ID_"
             + " join ACT_RU_EXECUTION p on p.ID_ = e.PROC_INST_ID_ where p.ROOT_PROC_INST_ID_ = ?";
+
+    private static final int SUSPENDED = SuspensionState.SUSPENDED.getStateCode();
 
     private record Open(
             String id, Reason reason, String definitionId, String element, String group, Optional<Instant> due) {}
@@ -33,16 +36,26 @@ record Waits(Connection connection, DeployedFiles files) {
                 .or(() -> tasks.stream().min(Comparator.comparing(Open::reason)))
                 .or(() -> step("ACT_RU_EXT_TASK", "ACT_ID_", Reason.SYSTEM, file))
                 .orElse(new Open("", Reason.SYSTEM, file.definitionId(), "", "", Optional.empty()));
+        Reason reason = isSuspended(file) ? Reason.SUSPENDED : open.reason();
         return new Waiting(
-                open.reason(),
+                reason,
                 open.definitionId(),
                 open.element(),
                 files.process(open.definitionId()).names().getOrDefault(open.element(), ""),
                 open.group(),
-                open.reason() == Reason.QUEUE ? ahead(open) : 0,
+                reason == Reason.QUEUE ? ahead(open) : 0,
                 tasks.size() - (tasks.contains(open) ? 1 : 0),
                 open.due(),
                 reader.personId().equals(file.applicant()));
+    }
+
+    private boolean isSuspended(CaseFile file) {
+        return Sql.ask(
+                        connection,
+                        "select SUSPENSION_STATE_ from ACT_RU_EXECUTION where ID_ = ?",
+                        row -> row.getInt(1),
+                        file.rootId())
+                .contains(SUSPENDED);
     }
 
     /** The least urgent first: it will be done last. */
@@ -85,7 +98,7 @@ record Waits(Connection connection, DeployedFiles files) {
                 .findFirst();
     }
 
-    /** In the order of an inbox: by when it is due, then the oldest. */
+    /** In the order of an inbox: by when it is due, then the oldest. What is suspended keeps nobody waiting. */
     private int ahead(Open task) {
         String older = "t.CREATE_TIME_ < own.CREATE_TIME_";
         String before = task.due().isPresent()
@@ -95,10 +108,12 @@ record Waits(Connection connection, DeployedFiles files) {
                         connection,
                         "select t.ID_ from ACT_RU_TASK own, ACT_RU_IDENTITYLINK l, ACT_RU_TASK t where own.ID_ = ?"
                                 + " and l.GROUP_ID_ = ? and l.TYPE_ = 'candidate' and t.ID_ = l.TASK_ID_"
-                                + " and t.ASSIGNEE_ is null and (" + before + ") fetch first ? rows only",
+                                + " and t.ASSIGNEE_ is null and t.SUSPENSION_STATE_ <> ? and (" + before + ")"
+                                + " fetch first ? rows only",
                         row -> true,
                         task.id(),
                         task.group(),
+                        SUSPENDED,
                         Deadlines.MOST)
                 .size();
     }

@@ -10,7 +10,7 @@ import org.chancery.engine.Work;
 final class DeliverResults implements Work {
 
     /** For making good what was rejected there are as many working days again as the law gives for the registration. */
-    private static final Limits REMEDY = Limits.of(StartClock.LIMITS.office(), StartClock.LIMITS.statutory());
+    static final Limits REMEDY = Limits.of(StartClock.LIMITS.office(), StartClock.LIMITS.statutory());
 
     @Override
     public void run(Context context) {

@@ -43,7 +43,12 @@ public final class EstService {
                 "estRemedied", new CloseRemedy(),
                 "estRefuse", new RefuseRegistration(),
                 "estWithdraw", EstService::withdraw);
-        return new ServiceBundle(KEY, resources(), works, Optional.of(new LegalCounting(clock)));
+        return new ServiceBundle(
+                KEY,
+                resources(),
+                works,
+                Optional.of(new LegalCounting(clock)),
+                Map.of(KEY, List.of(StartClock.LIMITS, DeliverResults.REMEDY)));
     }
 
     private static void withdraw(Work.Context context) {

@@ -62,7 +62,7 @@ public record ClockWords(Texts texts, OfficeTime time, Locale locale) {
      */
     public String why(Waiting waiting, String step, Optional<Standing> standing) {
         String at = at(waiting, step);
-        if (waiting.others() > 0) {
+        if (waiting.others() > 0 && waiting.reason() != Waiting.Reason.SUSPENDED) {
             at = say(waiting.others() == 1 ? "waiting.others.one" : "waiting.others", at, waiting.others());
         }
         Optional<String> by = waiting.due()
@@ -75,6 +75,7 @@ public record ClockWords(Texts texts, OfficeTime time, Locale locale) {
     private String at(Waiting waiting, String step) {
         String office = texts.find("org." + waiting.group(), locale).orElse(waiting.group());
         return switch (waiting.reason()) {
+            case SUSPENDED -> say("waiting.suspended");
             case STUCK -> step.isEmpty() ? say("waiting.stuck.unnamed") : say("waiting.stuck", step);
             case APPLICANT -> say(waiting.mine() ? "waiting.you" : "waiting.applicant", step);
             case IN_HAND -> say("waiting.in-hand", step, office);

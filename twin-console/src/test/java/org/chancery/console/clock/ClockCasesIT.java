@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.console.clock.ScriptedCase.day;
 import static org.chancery.console.clock.ScriptedCase.end;
 
+import com.microsoft.playwright.Page;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ import java.util.function.UnaryOperator;
 import org.chancery.console.clock.ScriptedCase.Event;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Texts;
+import org.chancery.console.verify.StrangersBrowser;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Cases;
@@ -67,13 +70,15 @@ class ClockCasesIT {
 
     private static Quorum quorum;
     private static Engine engine;
+    private static StrangersBrowser browser;
+    private static Page stranger;
 
     static List<ScriptedCase> cases() {
         return CASES;
     }
 
     @BeforeAll
-    static void liveThroughThem() throws InterruptedException {
+    static void liveThroughThem() throws InterruptedException, IOException {
         quorum = Quorum.start(QuorumConfig.singleMachine("clock.example/main", data));
         engine = EngineNode.start(
                 new EngineConfig(
@@ -98,6 +103,8 @@ class ClockCasesIT {
             assertThat(System.nanoTime()).as("time until a checkpoint").isLessThan(end);
             Thread.sleep(50);
         }
+        browser = new StrangersBrowser();
+        stranger = browser.page("en", "America/New_York");
     }
 
     private static void happen(Event event) {
@@ -127,7 +134,8 @@ class ClockCasesIT {
     @AfterAll
     static void close() {
         try (Quorum voters = quorum;
-                Engine node = engine) {
+                Engine node = engine;
+                StrangersBrowser chromium = browser) {
             assertThat(node.audit(AUDITOR).differences()).isEmpty();
         }
     }
@@ -216,6 +224,43 @@ class ClockCasesIT {
                 .doesNotContain("The recorded deadlines follow");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    void theVerifierInABrowser(ScriptedCase script) throws IOException {
+        assertThat(recounted(script.id()))
+                .contains(
+                        "Promised by " + withoutWeekday(script.promised()) + " at 18:00:00",
+                        "Legal deadline " + withoutWeekday(script.statutory()) + " at 18:00:00",
+                        "The recorded deadlines follow");
+    }
+
+    private static String withoutWeekday(String day) {
+        return day.substring(day.indexOf(' ') + 1);
+    }
+
+    @Test
+    void theVerifierInABrowserNamesAnOfficeThatMiscounts() throws IOException {
+        assertThat(recounted(CHEATED))
+                .contains("Legal deadline 5 January 2027 at 18:00:00", "does not follow", "tell them 2027-01-01")
+                .doesNotContain("The recorded deadlines follow");
+        stranger.screenshot(new Page.ScreenshotOptions()
+                .setPath(Path.of("target/screens/page-miscounted.png"))
+                .setFullPage(true));
+    }
+
+    @Test
+    void theLedgerTellsEachCalendarInFullUnderTheHashThatDeadlinesName() {
+        String hash = "\"2026\":\"" + LegalClock.china().calendar().hash(LocalDate.of(2026, 1, 1)) + '"';
+        List<String> records = engine.ledger().leaves(0, engine.ledger().head().size()).stream()
+                .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
+                .filter(record -> record.contains(hash))
+                .toList();
+        assertThat(records.getFirst()).contains("calendar-set", "2026-01-01", "2026-01-04", "2026-10-07", "2026-10-10");
+        assertThat(records.subList(1, records.size()))
+                .isNotEmpty()
+                .allSatisfy(record -> assertThat(record).contains("\"deadlines\"").doesNotContain("calendar-set"));
+    }
+
     @Test
     void theWitnessesNameThatCaseAndNoOther() {
         assertThat(judged(UnaryOperator.identity())).singleElement().asString().contains("2027-01-06", "2027-01-05");
@@ -241,13 +286,23 @@ class ClockCasesIT {
         return found;
     }
 
+    private static Path page(int id) throws IOException {
+        String key = Files.readString(data.resolve("log.vkey")).strip();
+        String html = PATIENT.on(() -> engine.cases().page(FOUNDER, NUMBERS.get(id)))
+                .html("https://clock.example/verify", key, LegalClock.SHANGHAI);
+        return Files.writeString(data.resolve("case-" + id + ".html"), html);
+    }
+
+    /** What the case's page, opened from a disk, says of the clock. */
+    private static String recounted(int id) throws IOException {
+        stranger.navigate(page(id).toUri().toString());
+        return stranger.locator(".recount").innerText().replaceAll("\\s+", " ");
+    }
+
     /** What {@code ./chancery verify} says of the case's page. */
     private static String verified(int id) throws IOException {
         Path keys = data.resolve("log.vkey");
-        String key = Files.readString(keys).strip();
-        String html = PATIENT.on(() -> engine.cases().page(FOUNDER, NUMBERS.get(id)))
-                .html("https://clock.example/verify", key, LegalClock.SHANGHAI);
-        Path page = Files.writeString(data.resolve("case-" + id + ".html"), html);
+        Path page = page(id);
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         int code = VerifyCommand.run(Locale.ENGLISH, out, out, List.of(page.toString(), "--key-file", keys.toString()));

@@ -44,6 +44,12 @@ class ClockWordsTest {
         assertThat(why(Reason.SYSTEM, "", true)).endsWith("an automatic step, a message or a set date.");
     }
 
+    @Test
+    void aSuspendedCaseSaysSoAndNoDateOfItsTask() {
+        assertThat(why(Reason.SUSPENDED, "Supply", true))
+                .isEqualTo("The office has suspended the case, and nobody can work on it until it is resumed.");
+    }
+
     private String why(Reason reason, String step, boolean mine) {
         Waiting waiting = new Waiting(reason, "est:1", step, step, "", 0, 0, Optional.of(DUE), mine);
         return words.why(waiting, step, Optional.empty());

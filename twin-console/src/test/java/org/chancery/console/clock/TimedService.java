@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.IntFunction;
 import org.chancery.engine.Counting;
 import org.chancery.engine.Deadlines.Pause;
@@ -88,6 +89,11 @@ final class TimedService {
         @Override
         public Excerpt calendar(Instant from, Instant end) {
             return honest.calendar(from, end);
+        }
+
+        @Override
+        public SortedMap<Integer, Excerpt> years() {
+            return honest.years();
         }
     }
 }

@@ -32,7 +32,7 @@ import org.chancery.ledger.LogKeys;
  * Chromium and a small server with the verifier's script: at {@code plain.test} over plain HTTP, without WebCrypto, and at
  * {@code secure.test} over HTTPS.
  */
-final class StrangersBrowser implements AutoCloseable {
+public final class StrangersBrowser implements AutoCloseable {
 
     private static final String HEAD =
             "<!doctype html><title>t</title><link rel=icon href=data:,><script src=verify.js></script>";
@@ -65,7 +65,7 @@ final class StrangersBrowser implements AutoCloseable {
     private final Playwright playwright;
     private final Browser browser;
 
-    StrangersBrowser() throws IOException {
+    public StrangersBrowser() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         secure = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         secure.setHttpsConfigurator(new HttpsConfigurator(certified()));
@@ -162,7 +162,7 @@ final class StrangersBrowser implements AutoCloseable {
     }
 
     /** @param zone of the visitor's own clock */
-    Page page(String language, String zone) {
+    public Page page(String language, String zone) {
         return browser.newPage(new Browser.NewPageOptions()
                 .setLocale(language)
                 .setTimezoneId(zone)

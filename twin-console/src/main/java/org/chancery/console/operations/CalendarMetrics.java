@@ -1,0 +1,57 @@
+package org.chancery.console.operations;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.chancery.engine.Counting;
+import org.chancery.engine.EngineConfig;
+import org.springframework.stereotype.Component;
+
+/** How long the holiday calendars last: a node that runs for a year reads no warning at its start. */
+@Component
+public class CalendarMetrics implements MeterBinder {
+
+    private final EngineConfig config;
+    private final Clock clock;
+
+    public CalendarMetrics(EngineConfig config, Clock clock) {
+        this.config = config;
+        this.clock = clock;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        config.counting().ifPresent(counting -> {
+            bind(registry, counting, "any", year -> true);
+            bind(registry, counting, "official", year -> !year.provisional());
+        });
+    }
+
+    private void bind(MeterRegistry registry, Counting counting, String status, Predicate<Counting.Excerpt> counts) {
+        Set<Integer> years = counting.years().values().stream()
+                .filter(counts)
+                .flatMap(year -> year.years().keySet().stream())
+                .collect(Collectors.toSet());
+        Gauge.builder("chancery.calendar.left", () -> daysLeft(years, counting.zone()))
+                .description("Days, today included, until the first year without such a calendar")
+                .baseUnit("days")
+                .tag("status", status)
+                .register(registry);
+    }
+
+    private long daysLeft(Set<Integer> years, ZoneId zone) {
+        LocalDate today = LocalDate.ofInstant(clock.instant(), zone);
+        int missing = today.getYear();
+        while (years.contains(missing)) {
+            missing++;
+        }
+        return Math.max(0, ChronoUnit.DAYS.between(today, LocalDate.ofYearDay(missing, 1)));
+    }
+}
