@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import java.time.Instant;
 import java.util.Map;
 
 /**
@@ -21,6 +22,15 @@ public interface NoticeChannel {
 
     /** An exception counts as {@link Outcome#UNKNOWN}. */
     Outcome send(Letter letter);
+
+    /**
+     * Sends the code by which somebody shows that an address is theirs; it is tried once. A stranger may get it, so
+     * nothing is said of a person or a case.
+     *
+     * @param code digits, which must not be logged
+     * @param at when it was drawn
+     */
+    Outcome sendCode(Notices.Contact to, String code, Instant at);
 
     /** @param texts those of the case's model in the contact's language, see {@link Models#texts} */
     record Letter(Notices.Contact to, Notices.Notice notice, Map<String, String> texts) {}

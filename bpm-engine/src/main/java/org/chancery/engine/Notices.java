@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +21,13 @@ public interface Notices {
     /** The languages in which notices are sent. */
     Set<String> LANGUAGES = Set.of("zh-CN", "en");
 
-    /** With the channel's name before it: the personal field that holds an address, as {@link Erasures} lists it. */
+    /** So many codes one person can have sent through a channel, in the 24 hours from the first. */
+    int CODES_A_DAY = 5;
+
+    /** How long a code confirms its address. */
+    Duration CODE_LIFE = Duration.ofMinutes(30);
+
+    /** How the name of a personal field ends that holds an address, as {@link Erasures} lists it. */
     String ADDRESS_FIELD = "@notices";
 
     Comparator<Notice> NEWEST_FIRST = Comparator.comparing(Notice::at)
@@ -44,17 +51,40 @@ public interface Notices {
     /** Where this person is reached; nothing once they are erased. */
     List<Contact> contacts(Actor actor);
 
+    /** The addresses of this person that wait for their code, one at most for each channel. */
+    List<Contact> offered(Actor actor);
+
     /**
-     * Has notices sent to an address from now on, and with them the newest of each open case that has not gone this way.
-     * The address is sealed under the applicant's key.
+     * Sends a code to an address, and nothing else until that is {@linkplain #confirm confirmed}; meanwhile notices go
+     * where they went. The address is sealed under the applicant's key. An earlier code of this channel is void. Waits a
+     * few seconds at most for the channel.
      *
      * @throws EngineException.InvalidInput if the channel cannot use the address, or there is no such channel or language
-     * @throws EngineException.NotPermitted if they have no case, through which alone they could be erased
+     * @throws EngineException.NotPermitted if they have no case, through which alone they could be erased; if they asked
+     *     for {@link #CODES_A_DAY} codes already; or if the channel says at once that it did not take the code
+     */
+    @Changes
+    void offer(Actor actor, Contact contact);
+
+    /**
+     * Has notices sent to the address that was offered, and with them the newest of each open case that has not gone this
+     * way. May be repeated while the code holds.
+     *
+     * @throws EngineException.InvalidInput if it is not that code, or none holds: it does for {@link #CODE_LIFE}, and until
+     *     five wrong ones were tried
+     */
+    @Changes
+    void confirm(Actor actor, String channel, String code);
+
+    /**
+     * For the nodes themselves, and offered by no way in: gives a shard an address that was confirmed in another one.
+     *
+     * @throws EngineException.NotPermitted by the engine of all shards, unless it is among the {@link #contacts}
      */
     @Changes
     void sendTo(Actor actor, Contact contact);
 
-    /** Nothing more is sent to this person through a channel. */
+    /** Nothing more is sent to this person through a channel, and its code is void. */
     @Changes
     void stopSending(Actor actor, String channel);
 

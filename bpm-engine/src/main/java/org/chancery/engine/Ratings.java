@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /**
  * What applicants think of how their cases were handled (好差评, 国办发〔2019〕51号; ADR 0037). The record of a rating
- * tells service and grade, and is no record of the rated case; which case it was, only its applicant is told. Nothing
- * changes or removes a rating. Thread-safe.
+ * tells service and grade, and is no record of the rated case; which case it was, only its applicant is told, and
+ * who follows it up. Nothing changes or removes a rating. Thread-safe.
  */
 public interface Ratings {
 
@@ -43,6 +43,13 @@ public interface Ratings {
     Optional<Rating> of(Actor actor, String caseNumber);
 
     /**
+     * The case that a follow-up is about, while an open task of the follow-up falls to this person. Empty for all others,
+     * for any other case, and for whoever worked on the rated case or belongs to a department that did: they are refused
+     * the follow-up's page and tasks too. Asking leaves no trace in the rated case.
+     */
+    Optional<Subject> subject(Actor actor, String followUp);
+
+    /**
      * For everybody: what the public transitions {@code rated} and {@code rating-settled} add up to, by service.
      *
      * @throws EngineException.NotCurrent if a shard cannot be asked: a part is never given for the whole
@@ -67,6 +74,9 @@ public interface Ratings {
         MISTAKEN,
         MALICIOUS
     }
+
+    /** @param fields what the applicant entered and what was decided; none that is personal */
+    record Subject(Cases.Summary summary, String definitionId, List<Cases.Field> fields) {}
 
     /** @param followUp number of the case that it opened */
     record Rating(Grade grade, Instant at, Optional<String> followUp, Optional<Exclusion> excluded) {}

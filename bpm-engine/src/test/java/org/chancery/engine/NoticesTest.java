@@ -15,11 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.chancery.engine.NoticeChannel.Letter;
-import org.chancery.engine.NoticeChannel.Outcome;
 import org.chancery.engine.Notices.Contact;
 import org.chancery.engine.Notices.Delivery;
 import org.chancery.engine.Notices.Kind;
@@ -34,47 +31,16 @@ import org.junit.jupiter.api.io.TempDir;
 @EachDatabase
 class NoticesTest {
 
-    private static final List<Letter> HANDED = new CopyOnWriteArrayList<>();
-    private static final CountDownLatch STUCK = new CountDownLatch(1);
-
+    private static TrialPost post;
     private static Permit office;
     private static Notices notices;
 
     private final Actor applicant = Permit.newcomer();
 
-    /** Answers as the address says. */
-    private record Trial(String name) implements NoticeChannel {
-
-        @Override
-        public boolean accepts(String address) {
-            return address.contains("@");
-        }
-
-        @Override
-        public Outcome send(Letter letter) {
-            HANDED.add(letter);
-            return switch (letter.to().address().split("@")[0]) {
-                case "busy" -> handed(letter.notice().caseNumber()).size() < 2 ? Outcome.NOT_NOW : Outcome.SENT;
-                case "nobody" -> Outcome.REFUSED;
-                case "broken" -> throw new IllegalStateException(letter.to().address());
-                case "stuck" -> stuck();
-                default -> Outcome.SENT;
-            };
-        }
-
-        private static Outcome stuck() {
-            try {
-                STUCK.await();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            return Outcome.NOT_NOW;
-        }
-    }
-
     @BeforeAll
     static void open(@TempDir Path folder) {
-        office = new Permit(folder, new Trial("mail"), new Trial("slow"));
+        post = new TrialPost();
+        office = new Permit(folder, post.channel("mail"), post.channel("slow"));
         notices = office.engine.workplace().notices();
     }
 
@@ -83,14 +49,12 @@ class NoticesTest {
         try (Permit closing = office) {
             closing.isInOrder();
         } finally {
-            STUCK.countDown();
+            post.close();
         }
     }
 
     private static List<Letter> handed(String number) {
-        return HANDED.stream()
-                .filter(letter -> letter.notice().caseNumber().equals(number))
-                .toList();
+        return post.handed(number);
     }
 
     private static Notice newest(Actor actor) {
@@ -99,7 +63,7 @@ class NoticesTest {
 
     private static String fileAndSendTo(Actor actor, String channel, String name) {
         String number = office.file(actor);
-        notices.sendTo(actor, new Contact(channel, name + "@example.org", "en"));
+        post.reach(notices, actor, new Contact(channel, name + "@example.org", "en"));
         return number;
     }
 
@@ -223,7 +187,7 @@ class NoticesTest {
 
     @Test
     void theNextLeaderSendsWhatWaitsAndNotWhatMayHaveLeft(@TempDir Path folder) throws InterruptedException {
-        Permit nodes = new Permit(folder, new Trial("mail"));
+        Permit nodes = new Permit(folder, post.channel("mail"));
         String underWay;
         String waiting;
         try (Engine first = nodes.engine) {
@@ -231,9 +195,9 @@ class NoticesTest {
             Actor other = Permit.newcomer();
             underWay = nodes.file(applicant);
             waiting = nodes.file(other);
-            own.sendTo(applicant, new Contact("mail", "stuck@example.org", "en"));
+            post.reach(own, applicant, new Contact("mail", "stuck@example.org", "en"));
             until("the hand-over", () -> !handed(underWay).isEmpty());
-            own.sendTo(other, new Contact("mail", "other@example.org", "zh-CN"));
+            post.reach(own, other, new Contact("mail", "other@example.org", "zh-CN"));
         }
         try (Engine next = nodes.start()) {
             until("what waited", () -> !handed(waiting).isEmpty());
@@ -248,19 +212,23 @@ class NoticesTest {
             throws InterruptedException {
         InMemoryLedger main = new InMemoryLedger();
         main.sides(new InMemorySides());
-        EngineConfig config = Moving.config("engine-1", folder, context -> {}).notifying(List.of(new Trial("mail")));
+        EngineConfig config = Moving.config("engine-1", folder, context -> {}).notifying(List.of(post.channel("mail")));
         try (ShardedEngine engine = ShardedEngine.start(config, main, new KeysInMemory())) {
             engine.shards().add(ADMIN, "east", Set.of("31"));
             Moving.PATIENT.on(() -> engine.shards().engine("east")); // it starts by itself
             Notices all = engine.workplace().notices();
             String here = Moving.file(engine, applicant, "leave", Moving.form("pine", "6501", "elsewhere"));
-            all.sendTo(applicant, new Contact("mail", "founder@example.org", "en"));
+            post.reach(all, applicant, new Contact("mail", "founder@example.org", "en"));
             String there = Moving.file(engine, applicant, "leave", Moving.form("larch", "3101", "elsewhere"));
 
             until("both", () -> !handed(here).isEmpty() && !handed(there).isEmpty());
             assertThat(all.list(applicant, 10)).map(Notice::caseNumber).containsExactly(there, here);
             all.markRead(applicant, Set.of(there + ".1"));
             assertThat(all.unread(applicant)).isOne();
+            Contact other = new Contact("mail", "moved@example.org", "en");
+            assertThatThrownBy(() -> all.sendTo(applicant, other)).hasMessageContaining("notice.no-code");
+            post.reach(all, applicant, other);
+            assertThat(all.contacts(applicant)).as("in both shards").containsExactly(other);
             all.stopSending(applicant, "mail");
             assertThat(all.contacts(applicant)).isEmpty();
 
@@ -274,27 +242,79 @@ class NoticesTest {
     }
 
     @Test
+    void nothingButACodeGoesToAnAddressUntilItComesBack() throws InterruptedException {
+        String number = fileAndSendTo(applicant, "mail", "first");
+        delivered(applicant, Delivery.SENT);
+        Contact next = new Contact("mail", "mistyped@example.org", "en");
+        notices.offer(applicant, next);
+        String code = post.code(next);
+        assertThat(notices.offered(applicant)).containsExactly(next);
+        office.complete(AMR_LI, number, Map.of("verdict", "more"));
+        delivered(applicant, Delivery.SENT);
+        assertThat(handed(number)).map(letter -> letter.to().address()).containsOnly("first@example.org");
+
+        Actor other = Permit.newcomer();
+        office.file(other);
+        assertThatThrownBy(() -> notices.confirm(other, "mail", code)).hasMessageContaining("notice.no-code");
+        assertThatThrownBy(() -> notices.confirm(applicant, "mail", "")).hasMessageContaining("notice.code");
+        notices.confirm(applicant, "mail", code);
+        assertThat(notices.contacts(applicant)).containsExactly(next);
+        assertThat(notices.offered(applicant)).isEmpty();
+
+        notices.stopSending(applicant, "mail");
+        assertThatThrownBy(() -> notices.confirm(applicant, "mail", code)).hasMessageContaining("notice.no-code");
+    }
+
+    @Test
+    void codesAndGuessesAreCountedAndACodeGrowsOld() {
+        office.granted(applicant);
+        Contact stranger = new Contact("mail", "stranger@example.org", "en");
+        notices.offer(applicant, stranger);
+        for (int guess = 0; guess < 5; guess++) {
+            assertThatThrownBy(() -> notices.confirm(applicant, "mail", "1")).hasMessageContaining("notice.code");
+        }
+        String guessedAt = post.code(stranger);
+        assertThatThrownBy(() -> notices.confirm(applicant, "mail", guessedAt)).hasMessageContaining("notice.no-code");
+
+        assertThatThrownBy(() -> notices.offer(applicant, new Contact("mail", "unknown@example.org", "en")))
+                .hasMessageContaining("notice.code-not-sent");
+        for (int codes = 2; codes < Notices.CODES_A_DAY; codes++) {
+            notices.stopSending(applicant, "mail"); // which does not begin the count anew
+            notices.offer(applicant, stranger);
+            post.code(stranger);
+        }
+        assertThatThrownBy(() -> notices.offer(applicant, stranger)).hasMessageContaining("notice.many-codes");
+
+        office.pass(DAY);
+        notices.offer(applicant, stranger);
+        String old = post.code(stranger);
+        office.pass(Notices.CODE_LIFE);
+        assertThatThrownBy(() -> notices.confirm(applicant, "mail", old)).hasMessageContaining("notice.no-code");
+        assertThat(notices.contacts(applicant)).isEmpty();
+    }
+
+    @Test
     void anAddressIsCheckedTakenBackAndErased() {
         Contact contact = new Contact("mail", "founder@example.org", "zh-CN");
-        assertThatThrownBy(() -> notices.sendTo(applicant, contact)).hasMessageContaining("notice.no-case");
+        assertThatThrownBy(() -> notices.offer(applicant, contact)).hasMessageContaining("notice.no-case");
         String number = office.granted(applicant);
-        assertThatThrownBy(() -> notices.sendTo(applicant, new Contact("mail", "founder", "en")))
+        assertThatThrownBy(() -> notices.offer(applicant, new Contact("mail", "founder", "en")))
                 .hasMessageContaining("notice.address");
-        assertThatThrownBy(() -> notices.sendTo(applicant, new Contact("dove", "a@b", "en")))
+        assertThatThrownBy(() -> notices.offer(applicant, new Contact("dove", "a@b", "en")))
                 .hasMessageContaining("notice.channel");
 
-        notices.sendTo(applicant, contact);
+        post.reach(notices, applicant, contact);
         notices.stopSending(applicant, "mail");
         office.granted(applicant);
         assertThat(newest(applicant).deliveries()).isEmpty();
 
-        notices.sendTo(applicant, contact);
+        post.reach(notices, applicant, contact);
         assertThat(notices.contacts(applicant)).containsExactly(contact);
         assertThat(office.engine.cases().view(applicant, number).toString()).doesNotContain("example.org");
         Erasures erasures = office.engine.erasures();
         String erasure = erasures.request(OFFICER, number, applicant.personId(), Erasures.Ground.COURT_ORDER, false);
         erasures.confirm(SECOND_OFFICER, erasure);
         assertThat(notices.contacts(applicant)).isEmpty();
-        assertThatThrownBy(() -> notices.sendTo(applicant, contact)).hasMessageContaining("person.erased");
+        assertThatThrownBy(() -> notices.offer(applicant, contact)).hasMessageContaining("person.erased");
     }
 }

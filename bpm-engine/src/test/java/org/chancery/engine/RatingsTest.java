@@ -162,6 +162,37 @@ class RatingsTest {
     }
 
     @Test
+    void theHotlineIsToldWhatToPutRightUnlessItHadAHandInIt() {
+        Cases cases = office.engine.cases();
+        Tasks tasks = office.engine.tasks();
+        String number = office.granted(applicant);
+        List<Cases.Step> trail = cases.trail(AUDITOR, number);
+        ratings.rate(applicant, number, Grade.DISSATISFIED, COMMENT, "");
+        String followUp = followUp(number);
+        String task = tasks.inbox(HOTLINE, followUp).getFirst().id();
+
+        Ratings.Subject subject = ratings.subject(HOTLINE, followUp).orElseThrow();
+        assertThat(subject.summary()).isEqualTo(cases.view(applicant, number).summary());
+        assertThat(subject.fields()).map(Cases.Field::name).containsExactly("company");
+        assertThatThrownBy(() -> cases.view(HOTLINE, number)).isInstanceOf(EngineException.NotFound.class);
+        assertThat(cases.trail(AUDITOR, number)).isEqualTo(trail);
+        Stream.of(AMR_LI, SUPERVISOR, AUDITOR, applicant)
+                .forEach(other -> assertThat(ratings.subject(other, followUp)).isEmpty());
+
+        Actor moved = new Actor(AMR_LI.personId(), "hotline", Set.of(Role.CLERK), Set.of("hotline"));
+        Actor both = new Actor("p-both", "hotline", Set.of(Role.CLERK), Set.of("hotline", "amr"));
+        for (Actor rated : List.of(moved, both)) {
+            assertThat(ratings.subject(rated, followUp)).isEmpty();
+            assertThatThrownBy(() -> cases.view(rated, followUp)).isInstanceOf(EngineException.NotFound.class);
+            assertThatThrownBy(() -> tasks.open(rated, task)).hasMessageContaining("rating.recused");
+            assertThatThrownBy(() -> tasks.complete(rated, task, Map.of())).hasMessageContaining("rating.recused");
+        }
+
+        office.complete(HOTLINE, followUp, Map.of());
+        assertThat(ratings.subject(HOTLINE, followUp)).isEmpty();
+    }
+
+    @Test
     void anExcludedRatingStaysCountedWithItsReason() {
         String number = office.granted(applicant);
         ratings.rate(applicant, number, Grade.VERY_DISSATISFIED, "", "");

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import jakarta.mail.internet.MimeMessage;
 import java.nio.file.Path;
@@ -68,7 +70,7 @@ class NoticesIT {
         english.navigate("notices");
         assertThat(english.locator(".told li").first()).containsText("Your case is closed: Refused");
         gallery.look(english, "notices", "en");
-        chinese.getByText("标为已读").click();
+        press(chinese, "标为已读", chinese.getByText("0 条未读").and(chinese.getByRole(AriaRole.STATUS)));
         assertThat(english.locator(".told-bar [role=status]")).hasText("0 unread");
         assertThat(english.locator(".unread-count")).isHidden();
 
@@ -92,10 +94,19 @@ class NoticesIT {
         founder.navigate("notices");
         assertThat(founder.locator(".unread-count")).hasText("1 条未读");
         founder.locator("#contact-mail").fill("chen");
-        founder.getByText("保存地址").click();
+        founder.getByText("发送验证码").click();
         assertThat(founder.locator(".contact .notice-problem")).containsText("无法向该地址发送通知");
         founder.locator("#contact-mail").fill(ADDRESS);
-        founder.getByText("保存地址").click();
+        press(founder, "发送验证码", founder.locator("#code-mail"));
+        assertThat(mail.waitForIncomingEmail((long) Patiently.MILLIS, 1)).isTrue();
+        String asked = mail.getReceivedMessages()[0].getContent().toString();
+        assertThat(asked).doesNotContain(number);
+        mail.purgeEmailFromAllMailboxes();
+        founder.locator("#code-mail").fill("1234");
+        press(founder, "确认地址", founder.getByText("验证码不正确"));
+        gallery.look(founder, "notices-code", "zh-CN");
+        founder.locator("#code-mail").fill(asked.replaceAll("(?s).*?(\\d{8}).*", "$1"));
+        press(founder, "确认地址", founder.getByText("地址已确认"));
         assertThat(founder.locator(".told li")).containsText("电子邮件：已发送");
 
         FiledCase.complete(
@@ -122,7 +133,7 @@ class NoticesIT {
         founder.locator("#rating-comment").fill(COMMENT);
         founder.locator("#rating-phone").fill("13900000000");
         gallery.look(founder, "rate", "zh-CN");
-        founder.getByText("提交评价").click();
+        press(founder, "提交评价", founder.getByText("您的评价：不满意").or(founder.getByText("评价过该办件")));
         assertThat(founder.locator(".own-rating")).containsText("您的评价：不满意");
         founder.close();
     }
@@ -136,9 +147,25 @@ class NoticesIT {
         hotline.navigate("case/" + followUp);
         assertThat(hotline.locator(".screen")).containsText(COMMENT);
         assertThat(hotline.locator(".screen")).containsText("因差评立案");
-        assertThat(hotline.locator(".screen")).not().containsText(rated);
+        assertThat(hotline.locator(".rated-case")).containsText(rated);
+        hotline.locator(".rated-case summary").click();
+        assertThat(hotline.locator(".rated-case")).containsText("示范路");
+        assertThat(hotline.locator(".rated-case")).not().containsText("650102199003074516");
         hotline.locator("chancery-diagram [data-element-id=callBack]").waitFor();
         hotline.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screens", "follow-up.png")));
+        hotline.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("联系核实"))
+                .first()
+                .click();
+        assertThat(hotline.locator(".task-beside .rated-case")).containsText(rated);
+        gallery.look(hotline, "follow-up-task", "zh-CN");
         hotline.close();
+    }
+
+    private static void press(Page page, String button, Locator answer) {
+        Patiently.until(
+                page,
+                () -> page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button))
+                        .click(),
+                answer);
     }
 }

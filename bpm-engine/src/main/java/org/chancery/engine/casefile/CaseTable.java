@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
 import org.chancery.engine.gate.VersionInForce;
 import org.chancery.engine.image.SchemaVersions;
@@ -178,6 +179,11 @@ public final class CaseTable {
                         row -> row.getString(1),
                         values.toArray())
                 .isEmpty();
+    }
+
+    /** Whether this is the follow-up of a rating, and the person among those who were rated. */
+    public boolean recuses(CaseFile file, Actor actor) {
+        return new Recusal(connection).bars(file, actor.personId(), actor.groups());
     }
 
     private List<CaseFile> page(String condition, List<Object> values, String query, int offset, int limit) {

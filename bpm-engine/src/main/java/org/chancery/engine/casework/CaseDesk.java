@@ -93,6 +93,13 @@ final class CaseDesk implements Cases {
                 seen.leaves().stream().filter(one -> one <= leaf).toList());
     }
 
+    /** For whoever is to put right what was done in a case, and has no part in it. */
+    List<Field> fromOutside(Connection connection, CaseFile file) {
+        return fields.of(connection, file, rights.fromOutside(file)).stream()
+                .filter(field -> field.state() == Field.State.SHOWN)
+                .toList();
+    }
+
     private void requireLeaf(Connection connection, CaseFile file, long leaf) {
         if (!trail.holds(connection, file, leaf)) {
             throw new EngineException.NotFound("transition", file.number() + "/" + leaf);

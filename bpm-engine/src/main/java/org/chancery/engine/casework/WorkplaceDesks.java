@@ -33,6 +33,7 @@ import org.chancery.engine.notice.NoticeDesk;
 import org.chancery.engine.operation.OperationDesk;
 import org.chancery.engine.papers.PaperDesk;
 import org.chancery.engine.rating.FollowUps;
+import org.chancery.engine.rating.RatedCases;
 import org.chancery.engine.rating.RatingDesk;
 import org.chancery.engine.rights.CaseRights;
 import org.chancery.engine.shard.OwnShard;
@@ -125,6 +126,7 @@ record WorkplaceDesks(
 
     private Ratings ratings() {
         FollowUps followUps = new FollowUps(engine.getRuntimeService(), models, keys, shard, config.clock());
-        return new RatingDesk(transactions, followUps, keys, shard, config.clock());
+        RatedCases rated = new RatedCases(tasks, cases::fromOutside);
+        return new RatingDesk(transactions, followUps, rated, keys, shard, config.clock());
     }
 }

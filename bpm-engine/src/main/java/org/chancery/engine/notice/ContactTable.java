@@ -14,8 +14,11 @@ import org.chancery.ledger.PersonKeys;
 /**
  * The table {@code CH_CONTACT}: through which channels an applicant is reached. The address itself is a personal field of
  * one of their cases that no form shows. So it is sealed under their key, and whoever erases finds them in that case.
+ * So is the last {@link Offer}, which has no row here.
  */
 record ContactTable(Connection connection) {
+
+    private static final String OFFERED = "-offered";
 
     private record Kept(String channel, String language, String caseNumber) {}
 
@@ -26,21 +29,25 @@ record ContactTable(Connection connection) {
     /** Those that can be read: none once the applicant is erased. */
     List<Contact> of(String applicant, PersonKeys keys) {
         return kept(applicant).stream()
-                .flatMap(kept -> Optional.ofNullable(
-                        new FieldTable(connection, keys).of(kept.caseNumber()).get(field(kept.channel())))
-                        .flatMap(FieldTable.Opened::value)
+                .flatMap(kept -> opened(kept.caseNumber(), field(kept.channel()), keys)
                         .map(address -> new Contact(kept.channel(), address, kept.language()))
                         .stream())
                 .toList();
     }
 
+    /** @param file the applicant's oldest */
+    Optional<Offer> offer(CaseFile file, String channel, PersonKeys keys) {
+        return opened(file.number(), field(channel + OFFERED), keys).map(written -> Offer.read(channel, written));
+    }
+
+    void put(CaseFile file, Offer offer, PersonKeys keys) {
+        seal(file, field(offer.contact().channel() + OFFERED), offer.written(), keys);
+    }
+
     /** @param file of the applicant, whose key was made */
     void put(CaseFile file, Contact contact, PersonKeys keys) {
-        String applicant = file.applicant();
-        byte[] key = new CaseKeys(keys).held(List.of(applicant)).get(applicant);
-        new FieldTable(connection, keys)
-                .put(file.number(), field(contact.channel()), applicant, key, contact.address());
-        Object[] values = {contact.language(), file.number(), applicant, contact.channel()};
+        seal(file, field(contact.channel()), contact.address(), keys);
+        Object[] values = {contact.language(), file.number(), file.applicant(), contact.channel()};
         String update = "update CH_CONTACT set LANGUAGE_ = ?, CASE_NUMBER_ = ? where APPLICANT_ = ? and CHANNEL_ = ?";
         if (Sql.change(connection, update, values) == 0) {
             Sql.change(
@@ -58,6 +65,18 @@ record ContactTable(Connection connection) {
     boolean remove(String applicant, String channel) {
         String delete = "delete from CH_CONTACT where APPLICANT_ = ? and CHANNEL_ = ?";
         return Sql.change(connection, delete, applicant, channel) > 0;
+    }
+
+    private Optional<String> opened(String caseNumber, String field, PersonKeys keys) {
+        return Optional.ofNullable(
+                        new FieldTable(connection, keys).of(caseNumber).get(field))
+                .flatMap(FieldTable.Opened::value);
+    }
+
+    private void seal(CaseFile file, String field, String value, PersonKeys keys) {
+        String applicant = file.applicant();
+        byte[] key = new CaseKeys(keys).held(List.of(applicant)).get(applicant);
+        new FieldTable(connection, keys).put(file.number(), field, applicant, key, value);
     }
 
     private List<Kept> kept(String applicant) {

@@ -30,7 +30,7 @@ import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
-/** The cases that bad ratings open. They are told the service and the grade, and nothing else of the rated case. */
+/** The cases that bad ratings open. They hold the service and the grade, and nothing else of the rated case. */
 public final class FollowUps {
 
     private static final int KEY_BYTES = 32;

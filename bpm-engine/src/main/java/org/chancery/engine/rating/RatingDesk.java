@@ -30,7 +30,12 @@ import org.chancery.ledger.PersonKeys;
 
 /** The face of ratings. */
 public record RatingDesk(
-        Transactions transactions, FollowUps followUps, PersonKeys keys, OwnShard shard, InstantSource clock)
+        Transactions transactions,
+        FollowUps followUps,
+        RatedCases ratedCases,
+        PersonKeys keys,
+        OwnShard shard,
+        InstantSource clock)
         implements Ratings {
 
     private static final Pattern PHONE = Pattern.compile("(\\+?\\d[\\d -]{4,22}\\d)?");
@@ -127,6 +132,11 @@ public record RatingDesk(
     public Optional<Rating> of(Actor actor, String caseNumber) {
         return transactions.run(connection ->
                 own(connection, actor, caseNumber).flatMap(file -> new RatingTable(connection).of(caseNumber)));
+    }
+
+    @Override
+    public Optional<Subject> subject(Actor actor, String followUp) {
+        return transactions.run(connection -> ratedCases.of(connection, actor, followUp));
     }
 
     @Override

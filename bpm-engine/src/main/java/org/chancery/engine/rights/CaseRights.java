@@ -83,14 +83,19 @@ public final class CaseRights {
             return Optional.of(new Sight(own, Set.of(), Optional.empty()));
         }
         Set<String> groups = groups(actor, file, cases);
-        return cases.worked(file.rootId(), groups)
+        return cases.worked(file.rootId(), groups) && !cases.recuses(file, actor)
                 ? Optional.of(new Sight(false, Set.of(), Optional.of(concern(groups, file))))
                 : Optional.empty();
     }
 
+    /** What any department would see of a case: the applicant's public fields, and what was decided. */
+    public Sight fromOutside(CaseFile file) {
+        return new Sight(false, Set.of(), Optional.of(concern(Set.of(), file)));
+    }
+
     /** Whether a group in which this person works, or stands in, has or had a task in the case. */
     public static boolean worked(Actor actor, CaseFile file, CaseTable cases) {
-        return cases.worked(file.rootId(), groups(actor, file, cases));
+        return cases.worked(file.rootId(), groups(actor, file, cases)) && !cases.recuses(file, actor);
     }
 
     /** The groups for which this person works on such a case, in their own seat or as a deputy. */

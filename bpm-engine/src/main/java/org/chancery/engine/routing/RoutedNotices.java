@@ -1,6 +1,7 @@
 package org.chancery.engine.routing;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
@@ -53,9 +54,36 @@ public record RoutedNotices(RunningShards shards) implements Notices {
     }
 
     @Override
-    public void sendTo(Actor actor, Contact contact) {
+    public List<Contact> offered(Actor actor) {
+        return running().flatMap(shard -> shard.offered(actor).stream()).toList();
+    }
+
+    @Override
+    public void offer(Actor actor, Contact contact) {
+        first(knowing(actor)).offer(actor, contact);
+    }
+
+    @Override
+    public void confirm(Actor actor, String channel, String code) {
         List<Notices> theirs = knowing(actor);
-        (theirs.isEmpty() ? List.of(of(shards.main())) : theirs).forEach(shard -> shard.sendTo(actor, contact));
+        Notices first = first(theirs);
+        first.confirm(actor, channel, code);
+        first.contacts(actor).stream()
+                .filter(contact -> contact.channel().equals(channel))
+                .forEach(contact -> theirs.stream().skip(1).forEach(shard -> shard.sendTo(actor, contact)));
+    }
+
+    /** Where a person's codes are kept and counted. For who has no case, the main shard says so. */
+    private Notices first(List<Notices> theirs) {
+        return theirs.isEmpty() ? of(shards.main()) : theirs.getFirst();
+    }
+
+    @Override
+    public void sendTo(Actor actor, Contact contact) {
+        if (!contacts(actor).contains(contact)) {
+            throw new EngineException.NotPermitted("notice.no-code", Map.of());
+        }
+        knowing(actor).forEach(shard -> shard.sendTo(actor, contact));
     }
 
     @Override

@@ -27,6 +27,11 @@ public record RoutedRatings(RunningShards shards) implements Ratings {
     }
 
     @Override
+    public Optional<Subject> subject(Actor actor, String followUp) {
+        return of(followUp).subject(actor, followUp);
+    }
+
+    @Override
     public List<Count> counts() {
         return List.copyOf(shards.all().stream()
                 .map(shard -> shard.engine().orElseThrow(() -> new EngineException.NotCurrent(null)))

@@ -38,7 +38,7 @@ public final class TaskRights {
         this.file = new CaseTable(DutySession.connection())
                 .byRoot(task.getExecution().getRootProcessInstanceId());
         this.standing = Standing.of(actor);
-        this.seats = standing.seatsFor(duty, file);
+        this.seats = isRecused(actor) ? List.of() : standing.seatsFor(duty, file);
         this.eyes = new FourEyes(task.getExecution());
     }
 
@@ -89,7 +89,9 @@ public final class TaskRights {
      */
     public Seat seat() {
         if (seats.isEmpty()) {
-            throw refusal(standing, duty, file);
+            throw isRecused(actor) && !standing.seatsFor(duty, file).isEmpty()
+                    ? new NotPermitted("rating.recused", Map.of())
+                    : refusal(standing, duty, file);
         }
         return holds() || seats.size() == 1
                 ? seats.getFirst()
@@ -128,6 +130,11 @@ public final class TaskRights {
         return standing.own();
     }
 
+    private boolean isRecused(Actor person) {
+        return file.filter(found -> new CaseTable(DutySession.connection()).recuses(found, person))
+                .isPresent();
+    }
+
     private boolean isBarred(Seat seat) {
         return isBarred(actor.personId()) || isBarred(seat.personId());
     }
@@ -143,7 +150,7 @@ public final class TaskRights {
 
     /** Why the task cannot go to a member of the staff; empty if it can. */
     public Optional<NotPermitted> against(Member colleague) {
-        return Standing.reaches(Standing.seat(colleague, Set.of()), duty, file)
+        return Standing.reaches(Standing.seat(colleague, Set.of()), duty, file) && !isRecused(colleague.account())
                 ? against(colleague.personId())
                 : Optional.of(new NotPermitted("task.colleague-unfit", Map.of()));
     }

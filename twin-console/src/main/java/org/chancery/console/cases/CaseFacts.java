@@ -29,13 +29,17 @@ class CaseFacts extends Section {
             add(new Paragraph(getTranslation("case.facts.none")));
             return;
         }
-        FieldValues values = new FieldValues(texts.of(view.definitionId(), getLocale()), this::getTranslation);
+        add(list(view.definitionId(), fields));
+    }
+
+    Facts list(String definitionId, List<Cases.Field> fields) {
+        FieldValues values = new FieldValues(texts.of(definitionId, getLocale()), this::getTranslation);
         Facts list = new Facts();
         for (Cases.Field field : fields) {
             String label = ModelTexts.choose(field.labels(), getLocale());
             list.fact(label.isEmpty() ? field.name() : label, value(field, values));
         }
-        add(list);
+        return list;
     }
 
     private Component value(Cases.Field field, FieldValues values) {

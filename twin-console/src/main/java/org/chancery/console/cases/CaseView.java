@@ -70,6 +70,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
     private transient TypedGrounds typed = new TypedGrounds();
     private final OwnErasure own;
     private final OwnRating rating;
+    private final RatedCase rated;
     private transient Shown shown;
     private String number = "";
     private long at = NOW;
@@ -101,6 +102,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         this.seal = new SealPanel(time);
         this.seals = new Section(seal);
         this.rating = new OwnRating(engine, refusals);
+        this.rated = new RatedCase(engine, texts, time, H2::new);
         this.own = new OwnErasure(engine, refusals, erasures);
         addClassNames("wide", "case-page");
         RouterLink back = new RouterLink(t("case.back"), CasesView.class);
@@ -111,7 +113,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         where.addClassName("where");
         Div below = new Div(facts, trail);
         below.addClassName("below");
-        add(back, past, head, clock, rating, where, seals, papers, below, own);
+        add(back, past, head, clock, rating, rated, where, seals, papers, below, own);
         live.refresh(this, this::show);
     }
 
@@ -149,6 +151,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
                 ? engine.cases().view(SignedIn.actor(), number)
                 : engine.cases().view(SignedIn.actor(), number, at);
         rating.show(view.summary(), at == NOW);
+        rated.show(number);
         List<Cases.Step> steps = engine.cases().trail(SignedIn.actor(), number);
         List<Tasks.Task> mine = at == NOW ? engine.tasks().inbox(SignedIn.actor(), number) : List.of();
         Seals.Seal signed = at == NOW || shown == null ? engine.seals().of(SignedIn.actor(), number) : shown.seal();

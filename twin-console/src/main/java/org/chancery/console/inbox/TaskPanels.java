@@ -6,6 +6,7 @@ import java.util.Locale;
 import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.cases.CaseCourse;
+import org.chancery.console.cases.RatedCase;
 import org.chancery.console.clock.ClockPanels;
 import org.chancery.console.duties.DutyScreens;
 import org.chancery.console.papers.Folders;
@@ -65,7 +66,9 @@ public final class TaskPanels {
         beside.addClassName("task-beside");
         if (!task.caseNumber().isEmpty()) {
             CaseCourse course = new CaseCourse(engine, texts, time, people, live, task.caseNumber());
-            beside.add(course, folders.panel(task.caseNumber(), H3::new), course.trail());
+            RatedCase rated = new RatedCase(engine, texts, time, H3::new);
+            rated.show(task.caseNumber());
+            beside.add(rated, course, folders.panel(task.caseNumber(), H3::new), course.trail());
         }
         return beside;
     }

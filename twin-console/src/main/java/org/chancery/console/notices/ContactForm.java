@@ -5,6 +5,7 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
+import java.util.List;
 import java.util.Optional;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Field;
@@ -25,6 +26,7 @@ class ContactForm extends Section {
     private final Div outcome = new Div();
     private final Paragraph present = new Paragraph();
     private final Field address;
+    private final Div waiting = new Div();
     private final NativeButton save = new NativeButton(getTranslation("contact.save"), click -> save());
     private final NativeButton stop = new NativeButton(getTranslation("contact.stop"), click -> stop());
 
@@ -36,32 +38,50 @@ class ContactForm extends Section {
         address = Field.line(
                 "contact-" + channel, getTranslation("contact.address", name), getTranslation("contact.hint"));
         addClassName("contact");
+        waiting.addClassName("contact-code");
+        outcome.getElement().setAttribute("tabindex", "-1");
         save.addClassNames("action", "primary");
         stop.addClassName("action");
         Div buttons = new Div(save, stop);
         buttons.addClassName("links");
-        add(new H2(getTranslation("contact.title", name)), outcome, present, address, buttons);
+        add(new H2(getTranslation("contact.title", name)), outcome, present, waiting, address, buttons);
         show();
     }
 
     private void show() {
-        Optional<Contact> contact = notices.contacts(SignedIn.actor()).stream()
-                .filter(one -> one.channel().equals(channel))
-                .findFirst();
+        Optional<Contact> contact = own(notices.contacts(SignedIn.actor()));
         present.setText(contact.map(one -> getTranslation(
                         "contact.present", one.address(), getTranslation("contact.language." + one.language())))
                 .orElse(getTranslation("contact.none")));
         stop.setVisible(contact.isPresent());
+        waiting.removeAll();
+        own(notices.offered(SignedIn.actor())).ifPresent(this::askForCode);
+    }
+
+    private Optional<Contact> own(List<Contact> contacts) {
+        return contacts.stream().filter(one -> one.channel().equals(channel)).findFirst();
+    }
+
+    private void askForCode(Contact offered) {
+        Field code = Field.line(
+                "code-" + channel,
+                getTranslation("contact.code"),
+                getTranslation("contact.code.hint", offered.address(), Notices.CODE_LIFE.toMinutes()));
+        code.control().setAttribute("inputmode", "numeric").setAttribute("autocomplete", "one-time-code");
+        NativeButton confirm = new NativeButton(
+                getTranslation("contact.confirm"),
+                click -> act("contact.saved", () -> notices.confirm(SignedIn.actor(), channel, code.value())));
+        confirm.addClassNames("action", "primary");
+        waiting.add(code, confirm);
     }
 
     private void save() {
         String language = getLocale().getLanguage().equals("en") ? "en" : "zh-CN";
-        act("contact.saved", () -> notices.sendTo(SignedIn.actor(), new Contact(channel, address.value(), language)));
+        act("contact.offered", () -> notices.offer(SignedIn.actor(), new Contact(channel, address.value(), language)));
     }
 
     private void stop() {
         act("contact.stopped", () -> notices.stopSending(SignedIn.actor(), channel));
-        save.focus();
     }
 
     private void act(String done, Runnable act) {
@@ -77,5 +97,6 @@ class ContactForm extends Section {
         } catch (EngineException refusal) {
             outcome.add(refusals.notice(refusal, getLocale()));
         }
+        outcome.getElement().callJsFunction("focus"); // the button that had it may be gone
     }
 }

@@ -8,13 +8,16 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.net.smtp.AuthenticatingSMTPClient;
@@ -61,9 +64,22 @@ public final class MailChannel implements NoticeChannel {
 
     @Override
     public Outcome send(Letter letter) {
+        return send(letter.to(), () -> write(letter));
+    }
+
+    @Override
+    public Outcome sendCode(Notices.Contact to, String code, Instant at) {
+        Locale locale = Locale.forLanguageTag(to.language());
+        Texts texts = words.texts();
+        String subject = texts.getTranslation("mail.code.subject", locale);
+        String text = texts.getTranslation("mail.code", locale, code, Notices.CODE_LIFE.toMinutes()) + "\r\n\r\n"
+                + texts.getTranslation("mail.code.why", locale);
+        return send(to, () -> writer.write(UUID.randomUUID().toString(), to.address(), at, locale, subject, text));
+    }
+
+    private Outcome send(Notices.Contact to, Supplier<String> mail) {
         try {
-            String mail = write(letter);
-            return new Conversation().deliver(letter.to().address(), mail);
+            return new Conversation().deliver(to.address(), mail.get());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             LOG.warn("A notice could not set out: {}", e.getClass().getSimpleName());
             return Outcome.NOT_NOW;

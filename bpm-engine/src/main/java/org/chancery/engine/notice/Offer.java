@@ -1,0 +1,95 @@
+package org.chancery.engine.notice;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.Notices;
+import org.chancery.engine.Notices.Contact;
+
+/**
+ * An address that somebody says is theirs, and the code that was sent there. It stays when it is confirmed or void, since
+ * it also counts their codes.
+ *
+ * @param until when the code stops holding
+ * @param tries that are left
+ * @param codes how many were sent {@code since} then
+ */
+record Offer(Contact contact, String code, Instant until, int tries, boolean confirmed, int codes, Instant since) {
+
+    /** With eight digits and five codes a day, a guesser needs ten thousand years. */
+    private static final int TRIES = 5;
+
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final SecureRandom CHANCE = new SecureRandom();
+
+    /** @throws NotPermitted if the day's codes are used up */
+    static Offer after(Optional<Offer> last, Contact contact, Instant now) {
+        Optional<Offer> today = last.filter(offer -> now.isBefore(offer.since.plus(DAY)));
+        int codes = today.map(Offer::codes).orElse(0);
+        Instant since = today.map(Offer::since).orElse(now);
+        if (codes >= Notices.CODES_A_DAY) {
+            throw new NotPermitted("notice.many-codes", Map.of("at", since.plus(DAY)));
+        }
+        String code = String.format(Locale.ROOT, "%08d", CHANCE.nextInt(100_000_000));
+        return new Offer(contact, code, now.plus(Notices.CODE_LIFE), TRIES, false, codes + 1, since);
+    }
+
+    boolean holds(Instant now) {
+        return tries > 0 && now.isBefore(until);
+    }
+
+    boolean isMetBy(String typed) {
+        return MessageDigest.isEqual(
+                code.getBytes(StandardCharsets.UTF_8),
+                typed.replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8));
+    }
+
+    Offer met() {
+        return new Offer(contact, code, until, tries, true, codes, since);
+    }
+
+    Offer missed() {
+        return new Offer(contact, code, until, tries - 1, confirmed, codes, since);
+    }
+
+    Offer voided() {
+        return new Offer(contact, code, until, 0, confirmed, codes, since);
+    }
+
+    String written() {
+        return String.join(
+                " ",
+                code,
+                until.toString(),
+                String.valueOf(tries),
+                String.valueOf(confirmed),
+                String.valueOf(codes),
+                since.toString(),
+                contact.language(),
+                contact.address());
+    }
+
+    static Offer read(String channel, String written) {
+        String[] parts = written.split(" ", 8);
+        return new Offer(
+                new Contact(channel, parts[7], parts[6]),
+                parts[0],
+                Instant.parse(parts[1]),
+                Integer.parseInt(parts[2]),
+                Boolean.parseBoolean(parts[3]),
+                Integer.parseInt(parts[4]),
+                Instant.parse(parts[5]));
+    }
+
+    /** Without the code. */
+    @Override
+    public String toString() {
+        return "Offer[" + contact + "]";
+    }
+}
