@@ -22,6 +22,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Cases.Field;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
+import org.chancery.engine.Papers;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.trial.Insistence;
@@ -58,6 +59,9 @@ class BackupCommandIT {
             {"id":"apply","components":[{"type":"textfield","key":"company",
               "properties":{"privacy":"public","title":"true"}},{"type":"textfield","key":"citizen"}]}""";
 
+    /** Of two parts. */
+    private static final byte[] LEASE = ("%PDF-1.7 " + "lease ".repeat(200_000)).getBytes(StandardCharsets.US_ASCII);
+
     @TempDir
     Path temp;
 
@@ -93,16 +97,34 @@ class BackupCommandIT {
         return Quorum.start(QuorumConfig.singleMachine("chancery.local/main", data));
     }
 
+    /** The case's document can be read just if this can; else it can be handed in again. */
     private Optional<String> citizen(String folder, String number) {
         Path data = temp.resolve(folder);
         try (Quorum quorum = quorum(data);
                 Engine engine = engine(data, quorum)) {
             assertThat(engine.cases().list(FOUNDER, "", 0, 10)).hasSize(1);
-            return engine.cases().view(FOUNDER, number).fields().stream()
+            Optional<String> citizen = engine.cases().view(FOUNDER, number).fields().stream()
                     .filter(field -> field.name().equals("citizen"))
                     .findFirst()
                     .flatMap(Field::value);
+            Papers papers = engine.workplace().papers();
+            Papers.Document lease = papers.folder(FOUNDER, number).documents().getFirst();
+            if (citizen.isPresent()) {
+                assertThat(papers.content(FOUNDER, number, lease.id()).bytes()).isEqualTo(LEASE);
+            } else {
+                assertThat(lease.state()).isEqualTo(Papers.State.UNREADABLE);
+                String again = attach(engine, number);
+                assertThat(papers.content(FOUNDER, number, again).bytes()).isEqualTo(LEASE);
+                assertThat(papers.folder(FOUNDER, number).documents())
+                        .map(Papers.Document::state)
+                        .containsExactly(Papers.State.UNREADABLE, Papers.State.SHOWN);
+            }
+            return citizen;
         }
+    }
+
+    private static String attach(Engine engine, String number) {
+        return PATIENT.attach(engine.workplace().papers(), FOUNDER, number, LEASE, Set.of());
     }
 
     @Test
@@ -119,6 +141,7 @@ class BackupCommandIT {
                 Engine engine = engine(data, quorum)) {
             number = PATIENT.on(() -> engine.cases()
                     .start(FOUNDER, "permit", Map.of("company", "天山乳业", "citizen", "650102199003074516"), "key"));
+            attach(engine, number);
             quorum.ledger().receipt(quorum.ledger().head().size() - 1);
             Said said = run(Locale.ENGLISH, "backup", backup, data.toString(), "", "", "");
             assertThat(said.code).as(said.text).isZero();
@@ -185,6 +208,7 @@ class BackupCommandIT {
             PATIENT.addShard(engine.shards(), "east", "East");
             String number = PATIENT.on(() -> engine.cases()
                     .start(FOUNDER, "permit", Map.of("company", "Eastern", "citizen", "650102199003074516"), "key"));
+            attach(engine, number);
             for (Ledger ledger :
                     List.of(quorum.ledger(), engine.shards().engine("east").ledger())) {
                 ledger.receipt(ledger.head().size() - 1); // a backup goes as far as a signed checkpoint

@@ -20,7 +20,7 @@ import org.chancery.ledger.Receipt;
  */
 public interface Erasures {
 
-    /** Whom a case holds personal fields of, in no order; for data officers. */
+    /** Whom a case holds personal fields of, and its applicant if it has papers, in no order; for data officers. */
     List<Person> persons(Actor actor, String caseNumber);
 
     /**
@@ -28,6 +28,12 @@ public interface Erasures {
      * these may hold.
      */
     List<Hold> holds(Actor actor, String caseNumber, String personId);
+
+    /**
+     * The documents and comments of the cases concerned that can be read now, and which of them would go with this person;
+     * case by case, oldest first. For data officers, who are not told what they say.
+     */
+    List<Paper> papers(Actor actor, String caseNumber, String personId);
 
     /**
      * Requests an erasure.
@@ -101,6 +107,21 @@ public interface Erasures {
      *     long as those of telephones and identity documents; all others are hidden
      */
     record Person(String id, boolean applicant, boolean former, boolean erased, List<Cases.Field> fields) {}
+
+    /**
+     * A document or a comment before an erasure.
+     *
+     * @param by person id
+     * @param goes whether it could not be read afterwards
+     */
+    record Paper(String caseNumber, Kind kind, String by, String organisation, Instant at, boolean goes) {
+
+        /** Which of the two. */
+        public enum Kind {
+            DOCUMENT,
+            COMMENT
+        }
+    }
 
     /** Why something has to be kept. */
     enum HoldKind {

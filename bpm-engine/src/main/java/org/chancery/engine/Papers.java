@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What lies in a case's folder besides its forms: drafts, documents, comments, the office's own status (ADR 0032).
@@ -18,6 +19,9 @@ public interface Papers {
 
     /** Of a comment, in UTF-16 units. */
     int LONGEST_COMMENT = 2_000;
+
+    /** As many comments as one person may write in one case, withdrawn ones included. */
+    int MOST_COMMENTS = 100;
 
     /** As many mentions as one answer holds. */
     int MOST = 200;
@@ -39,7 +43,8 @@ public interface Papers {
      * task does, also if the task is given back. Saving the same again makes no record.
      *
      * @param values JSON values by field key; what the form does not take in is dropped, and none removes the draft
-     * @throws EngineException.NotPermitted unless they hold the task, or if it is longer than any form can be
+     * @throws EngineException.NotPermitted unless they hold the task, if it is longer than any form can be, or
+     *     beyond their {@link Allowance}; the last draft stays then
      */
     @Changes
     void saveDraft(Actor actor, String taskId, Map<String, Object> values);
@@ -54,12 +59,20 @@ public interface Papers {
      * Adds a document to an open case; for its applicant, and for departments that have or had a task in it.
      *
      * @param name the file's; its ending is made to fit what the content is
+     * @param about {@linkplain Party#id ids} of the {@linkplain Folder#parties parties} with any of whom it is to be
+     *     erased, as it is with the applicant and whomever its name names; if there are none, all of them
      * @return the document's id
      * @throws EngineException.NotPermitted also if it offends against the {@link #rules}, or could not be scanned
      * @throws EngineException.AlreadyDone if this person has attached the very same already
      */
     @Changes
-    String attach(Actor actor, String caseNumber, String name, byte[] content);
+    String attachAbout(Actor actor, String caseNumber, String name, byte[] content, Set<String> about);
+
+    /** The same, without saying whom it is about. A leader of the last release knows this act alone. */
+    @Changes
+    default String attach(Actor actor, String caseNumber, String name, byte[] content) {
+        return attachAbout(actor, caseNumber, name, content, Set.of());
+    }
 
     /**
      * A document's content, checked against the commitment in its record.
@@ -75,11 +88,20 @@ public interface Papers {
     /**
      * Adds a comment, for those of the actor's organisation who work on the case, and for whoever it mentions.
      *
+     * @param about {@linkplain Party#id ids} of the {@linkplain Folder#parties parties} with any of whom it is to be
+     *     erased, as it is with the applicant and whomever it names by a whole name or number
      * @return the comment's id
-     * @throws EngineException.NotPermitted if the actor, or somebody mentioned, does not work on the case
+     * @throws EngineException.NotPermitted if the actor, or somebody mentioned, does not work on the case; beyond
+     *     {@link #MOST_COMMENTS} or their {@link Allowance}
      */
     @Changes
-    String comment(Actor actor, String caseNumber, String text, List<Actor> mentioned);
+    String commentAbout(Actor actor, String caseNumber, String text, List<Actor> mentioned, Set<String> about);
+
+    /** The same, without saying whom it is about. A leader of the last release knows this act alone. */
+    @Changes
+    default String comment(Actor actor, String caseNumber, String text, List<Actor> mentioned) {
+        return commentAbout(actor, caseNumber, text, mentioned, Set.of());
+    }
 
     /** Takes back a comment of this person's own, with its mentions. That there was one stays known. */
     @Changes
@@ -106,8 +128,24 @@ public interface Papers {
      * @param documents oldest first
      * @param mayAttach whether this person may add one now
      * @param internal empty for the applicant, and for whoever sees the case without working on it
+     * @param parties whom this person can say that a paper is about, the applicant first
      */
-    record Folder(List<Document> documents, boolean mayAttach, Optional<Internal> internal) {}
+    record Folder(List<Document> documents, boolean mayAttach, Optional<Internal> internal, List<Party> parties) {}
+
+    /**
+     * Somebody whom a paper can be about.
+     *
+     * @param id {@link #APPLICANT}, {@link #NEWCOMER}, or the name of the person's first field
+     * @param labels of that field by language tag; none for the other two
+     * @param name what it holds; empty unless the reader may see that
+     */
+    record Party(String id, Map<String, String> labels, String name) {
+
+        public static final String APPLICANT = "(applicant)";
+
+        /** Whoever a later form brings into the case; of each list of persons the next five. */
+        public static final String NEWCOMER = "(newcomer)";
+    }
 
     /** What an organisation keeps to itself. @param comments oldest first */
     record Internal(InternalStatus status, List<Comment> comments) {}
@@ -117,6 +155,8 @@ public interface Papers {
         SHOWN,
         HIDDEN,
         ERASED,
+        /** Its key is not here: the node was restored without the keys of persons, or cannot get a new one yet. */
+        UNREADABLE,
         WITHDRAWN
     }
 
@@ -154,6 +194,7 @@ public interface Papers {
      * @param scanned whether a virus scanner has seen it
      * @param commitment as its record has it: HMAC-SHA-256 of the content under the salt, base64url
      * @param salt in hexadecimal; empty unless it is shown
+     * @param about those of the folder's parties with any of whom it is erased; none unless it is shown
      */
     record Document(
             String id,
@@ -166,7 +207,8 @@ public interface Papers {
             Instant at,
             boolean scanned,
             String commitment,
-            String salt) {}
+            String salt,
+            List<Party> about) {}
 
     /** A document as a file. */
     record Content(String name, Type type, byte[] bytes) {}

@@ -9,6 +9,8 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.chancery.engine.Papers.Party;
 import org.chancery.engine.casework.LicenceParts;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.Quorum;
@@ -26,7 +28,7 @@ class PapersOnNodesIT extends OnThreeNodes {
                 "engine-" + node,
                 new EngineConfig.Database.H2(folder(node).resolve("engine/h2")),
                 Clock.systemUTC(),
-                List.of(LicenceParts.bundle()),
+                List.of(PaperOffice.SERVICE),
                 LicenceParts.checks(),
                 true);
         nodes.put(node, new Node(quorum, EngineNode.start(config, quorum.ledger(), quorum.personKeys())));
@@ -38,13 +40,17 @@ class PapersOnNodesIT extends OnThreeNodes {
         Papers papers = standby.workplace().papers();
         String number = PATIENT.on(() -> LicenceNode.apply(standby, "a"));
         String task = LicenceNode.task(standby, number);
-        byte[] largest = PapersTest.pdf("lease", DocumentRules.LARGEST);
+        byte[] largest = PaperOffice.pdf("lease", DocumentRules.LARGEST);
         Map<String, Object> draft = new HashMap<>(Map.of("reason", "还在核对"));
         draft.put("score", null);
         PATIENT.act(() -> standby.tasks().claim(AMR_LI, task));
         PATIENT.act(() -> papers.saveDraft(AMR_LI, task, draft));
         PATIENT.on(() -> papers.comment(AMR_LI, number, "请看", List.of(AMR_WANG)));
-        String id = PATIENT.on(() -> papers.attach(FOUNDER, number, "lease.pdf", largest));
+        String id = PATIENT.attach(papers, FOUNDER, number, largest, Set.of("citizen"));
+        assertThat(papers.content(AMR_LI, number, id).bytes()).as("at once, at the standby").isEqualTo(largest);
+        assertThat(papers.folder(FOUNDER, number).documents().getFirst().about())
+                .extracting(Party::id)
+                .containsExactly(Party.APPLICANT, "citizen");
 
         nodes.remove(leader()).die();
         leader();

@@ -264,7 +264,15 @@ class ShardedEngineTest {
         Actor person = new Actor("p-leaving", "public", Set.of(Actor.Role.APPLICANT), Set.of());
         String here = Moving.file(engine, person, "leave", form("fir", "65", ""));
         String there = Moving.file(engine, person, "leave", form("yew", "31", ""));
+        Papers papers = engine.workplace().papers();
+        byte[] lease = PaperOffice.pdf("lease", 1_100_000);
+        Map<String, String> documents = Map.of(
+                here, Moving.PATIENT.attach(papers, person, here, lease, Set.of()),
+                there, Moving.PATIENT.attach(papers, person, there, lease, Set.of()));
         Erasures erasures = engine.erasures();
+        assertThat(erasures.papers(OFFICER, here, person.personId()))
+                .map(Erasures.Paper::caseNumber)
+                .containsExactly(here, there);
         Supplier<String> request =
                 () -> erasures.request(person, here, person.personId(), Erasures.Ground.PERSON_REQUEST, false);
         decide(engine, here, "granted");
@@ -280,12 +288,15 @@ class ShardedEngineTest {
         refused(() -> erasures.confirm(OFFICER, waiting), "erasure.held");
         assertThat(citizen(person, here)).isEmpty();
         assertThat(citizen(person, there)).as("of the case that still runs").contains(Moving.CITIZEN);
+        refused(() -> papers.content(person, here, documents.get(here)), "paper.not-shown");
+        assertThat(papers.content(person, there, documents.get(there)).bytes()).isEqualTo(lease);
         assertThat(engine.isErased(person.personId())).isFalse();
         refused(() -> Moving.file(engine, person, "leave", form("box", "31", "")), "person.erased");
 
         decide(engine, there, "granted");
         erasures.confirm(OFFICER, waiting);
         assertThat(citizen(person, there)).isEmpty();
+        refused(() -> papers.content(person, there, documents.get(there)), "paper.not-shown");
         assertThat(engine.isErased(person.personId())).isTrue();
     }
 

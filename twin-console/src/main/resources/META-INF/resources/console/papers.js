@@ -127,7 +127,7 @@
 
     async send() {
       if (this.dataset.state === 'sending') return;
-      const input = this.querySelector('input');
+      const input = this.querySelector('input[type=file]');
       const [file] = input.files;
       if (!file) {
         say(this, 'failed', this.dataset.choose);
@@ -135,9 +135,14 @@
         return;
       }
       say(this, 'sending', this.dataset.sending);
+      const about = [...this.querySelectorAll('input:checked')].map((tick) => tick.value);
       const answer = await fetch(this.dataset.to, {
         method: 'POST',
-        headers: { 'Content-Type': 'application/octet-stream', 'X-Filename': encodeURIComponent(file.name) },
+        headers: {
+          'Content-Type': 'application/octet-stream',
+          'X-Filename': encodeURIComponent(file.name),
+          'X-About': encodeURIComponent(about.join('\n')),
+        },
         body: file.slice(0, Number(this.dataset.largest) + 1), // enough to be refused
       }).catch(() => undefined);
       if (answer?.status === 204) {

@@ -3,16 +3,21 @@ package org.chancery.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.APIResponse;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
+import org.chancery.engine.trial.Insistence;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,6 +30,8 @@ class PapersIT {
     private static final String NOTE = "住所证明与申请不符";
     private static final String NOTE_FIELD = "textarea[id*=c-registrarNote]";
     private static final byte[] LEASE = "%PDF-1.7 lease".getBytes(StandardCharsets.US_ASCII);
+
+    private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
 
     @TempDir
     static Path data;
@@ -62,26 +69,42 @@ class PapersIT {
                 .isVisible();
         assertThat(first.locator(".task-model")).containsText("登记审核 · 模型 est 第 1 版");
         first.locator(NOTE_FIELD).pressSequentially(NOTE);
-        assertThat(first.locator("chancery-draft[data-state=saved]")).containsText("草稿已于");
+        first.locator("chancery-draft[data-state=saved]").waitFor(); // it tries again by itself
+        assertThat(first.locator("chancery-draft")).containsText("草稿已于");
 
         first.locator(".form-panel > .primary").press("Enter");
         assertThat(first.locator(".error-summary")).isFocused();
         assertThat(first).hasTitle(Pattern.compile("^错误："));
 
-        attach(first, "lease.pdf", "<script>".getBytes(StandardCharsets.US_ASCII));
-        assertThat(first.locator(".documents .notice-problem")).containsText("按文件内容判断");
-        attach(first, "示范路88号.pdf", LEASE);
+        byte[] script = "<script>".getBytes(StandardCharsets.US_ASCII);
+        Patiently.until(
+                first,
+                () -> attach(first, "lease.pdf", script),
+                first.locator(".documents .notice-problem").getByText("按文件内容判断"));
+        first.locator(".documents [value=legalRepName]").press("Space");
+        Patiently.until(first, () -> attach(first, "示范路88号.pdf", LEASE), first.locator(".documents .papers a"));
+        assertThat(first.locator(".documents .papers li")).containsText("一并删除：申请人 · 法定代表人");
+        assertThat(first.locator(".documents [value=legalRepName]")).not().isChecked();
         assertThat(first.locator(".documents .papers a")).hasText("示范路88号.pdf");
-        assertThat(first.locator(".task-trail")).containsText("已上传材料");
+        assertThat(first.locator(".task-trail"))
+                .containsText(Pattern.compile("\\d:\\d\\d\\s*王敏，[^:]*已上传材料\\s*账本第 \\d+ 条"));
+        String link = first.locator(".task-beside .documents .papers a").getAttribute("href");
+        Assertions.assertThat(first.request().get(link).body()).isEqualTo(LEASE);
 
         first.locator("#internal-status").press("ArrowDown");
-        pressNext(first);
-        assertThat(first.locator(".internal")).containsText("内部状态：审查中");
+        Patiently.until(
+                first,
+                () -> pressAfter(first, "#internal-status"),
+                first.locator(".internal").getByText("内部状态：审查中"));
         first.locator("#comment-text").pressSequentially(NOTE);
         first.keyboard().press("Tab");
-        pressNext(first);
+        assertThat(first.locator("#comment-mention")).isFocused();
+        pressAfter(first, "#comment-mention");
         assertThat(first.locator("#comment-text")).hasValue(NOTE + " @registrar2 ");
-        first.locator(".comments > .action").press("Enter");
+        first.locator(".comments summary").press("Enter");
+        first.locator(".comments [value=agentName]").press("Space");
+        Patiently.until(
+                first, () -> first.locator(".comments > .action").press("Enter"), first.locator(".comments .mention"));
         assertThat(first.locator(".comments .mention")).hasCount(1);
         gallery.look(first, "papers-task", "zh-CN");
         first.context().close();
@@ -93,13 +116,14 @@ class PapersIT {
         assertThat(second.locator("#internal-status")).hasValue("EXAMINING");
         gallery.look(second, "papers-task", "en");
 
-        tasks.release(registrar, address.substring(address.indexOf('=') + 1));
+        PATIENT.act(() -> tasks.release(registrar, address.substring(address.indexOf('=') + 1)));
         second.locator("chancery-draft button").press("Enter");
         assertThat(second.locator("chancery-draft[data-state=failed]")).containsText("Take the task first");
         second.context().close();
 
         theColleagueIsTold();
         theApplicantSeesTheDocumentAndNothingInternal(number);
+        theDataOfficerSeesWhatWouldGoWithWhom(number);
         Assertions.assertThat(gallery.findings()).isEmpty();
         Assertions.assertThat(office.complaints).isEmpty();
     }
@@ -110,7 +134,8 @@ class PapersIT {
         colleague.locator(".navigation a[href=mentions]").press("Enter");
         assertThat(colleague.locator(".mentions li")).containsText(NOTE);
         gallery.look(colleague, "papers-mentions", "zh-CN");
-        colleague.locator(".mentions .link").press("Enter");
+        Patiently.until(
+                colleague, () -> colleague.locator(".mentions .link").press("Enter"), colleague.getByText("已标为已读"));
         assertThat(colleague.locator(".unread-count")).isHidden();
         colleague.locator(".mentions a").press("Enter");
         assertThat(colleague.locator(".case-papers .comment-text")).containsText(NOTE);
@@ -135,15 +160,33 @@ class PapersIT {
                 .isEqualTo(403);
     }
 
+    private void theDataOfficerSeesWhatWouldGoWithWhom(String number) {
+        Page officer = office.person("officer", "en", ColorScheme.LIGHT, 1280, 800);
+        officer.navigate("erasures?case=" + number);
+        Locator persons = officer.locator(".erasure-persons tr");
+        Locator atStake = officer.locator(".papers-at-stake");
+        for (var whom : List.of(Map.entry("agent", "Comment"), Map.entry("legal representative", "Document"))) {
+            persons.filter(new Locator.FilterOptions().setHasText("Name of the " + whom.getKey()))
+                    .locator(".action")
+                    .press("Enter");
+            assertThat(atStake.locator("li")).containsText(whom.getValue() + " in " + number);
+            assertThat(atStake).containsText("this person: 1. That stay: 1.");
+        }
+        gallery.look(officer, "papers-erasure", "en");
+        Locator toConfirm = officer.locator(".erasure-decision .papers-at-stake li");
+        Patiently.until(officer, () -> officer.locator(".erasure-persons .primary").press("Enter"), toConfirm);
+        assertThat(toConfirm).containsText("Document in " + number);
+    }
+
     private static void attach(Page page, String name, byte[] content) {
         page.waitForFileChooser(() -> page.locator("#document-file").press("Space"))
                 .setFiles(new FilePayload(name, "application/pdf", content));
-        pressNext(page);
+        pressAfter(page, "#document-file");
         assertThat(page.locator("#document-file")).hasValue("");
     }
 
-    private static void pressNext(Page page) {
-        page.keyboard().press("Tab");
+    private static void pressAfter(Page page, String field) {
+        page.locator(field).press("Tab");
         page.keyboard().press("Enter");
     }
 }

@@ -151,11 +151,14 @@ public final class CaseTable {
         return Sql.ask(connection, "select * from CH_CASE where APPLICANT_ = ?", CaseTable::read, applicant);
     }
 
-    /** Number of an applicant's oldest case that holds a personal field about them. */
+    /** Number of an applicant's oldest case that holds a personal field about them, or papers. */
     public Optional<String> firstAbout(String applicant) {
         return one(
-                        "APPLICANT_ = ? and exists (select 1 from CH_FIELD where CASE_NUMBER_ = NUMBER_"
-                                + " and PERSON_ID_ = APPLICANT_) order by STARTED_AT_, NUMBER_",
+                        "APPLICANT_ = ? and (exists (select 1 from CH_FIELD where CASE_NUMBER_ = NUMBER_"
+                                + " and PERSON_ID_ = APPLICANT_)"
+                                + " or exists (select 1 from CH_DOCUMENT where CASE_NUMBER_ = NUMBER_)"
+                                + " or exists (select 1 from CH_COMMENT where CASE_NUMBER_ = NUMBER_))"
+                                + " order by STARTED_AT_, NUMBER_",
                         applicant)
                 .map(CaseFile::number);
     }

@@ -106,6 +106,11 @@ public final class FieldTable {
         return ENTRY.matcher(name).matches();
     }
 
+    /** The place, from 0, in a name that {@linkplain #isEntry is an entry's}. */
+    public static int place(String entry) {
+        return Integer.parseInt(entry, entry.lastIndexOf('[') + 1, entry.length() - 1, 10);
+    }
+
     /** The form's field that a name belongs to: itself, or the list that it is an entry of. */
     public static String field(String name) {
         Matcher entry = ENTRY.matcher(name);

@@ -86,7 +86,7 @@ record WorkplaceDesks(
     }
 
     private Papers papers() {
-        return new PaperDesk(config, ledger, opening, keys, transactions, models.files(), rights, tasks);
+        return new PaperDesk(config, ledger, opening, keys, transactions, models, rights, tasks);
     }
 
     private Deadlines deadlines() {

@@ -254,6 +254,11 @@ public final class Clustered {
         }
 
         @Override
+        public List<Paper> papers(Actor actor, String caseNumber, String personId) {
+            return own.papers(actor, caseNumber, personId);
+        }
+
+        @Override
         public String request(Actor actor, String caseNumber, String personId, Ground ground, boolean despiteHolds) {
             return errands.perform(new Act.RequestErasure(actor, caseNumber, personId, ground, despiteHolds));
         }

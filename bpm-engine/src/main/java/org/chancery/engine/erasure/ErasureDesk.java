@@ -21,11 +21,11 @@ import org.chancery.engine.RecordId;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.ErasureTable;
-import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.identity.ActId;
 import org.chancery.engine.identity.Acting;
 import org.chancery.engine.model.DeployedModels;
+import org.chancery.engine.papers.SealedPapers;
 import org.chancery.ledger.PersonKeys;
 import org.chancery.ledger.Receipt;
 
@@ -78,6 +78,19 @@ public final class ErasureDesk implements Erasures {
             CaseFile file = file(connection, caseNumber);
             requireMayRequest(actor, file, personId);
             return holds.of(Holds.concerned(new CaseTable(connection), file, personId));
+        });
+    }
+
+    @Override
+    public List<Paper> papers(Actor actor, String caseNumber, String personId) {
+        requireOfficer(actor);
+        return transactions.run(connection -> {
+            CaseFile file = file(connection, caseNumber);
+            Set<String> erased = subjects(connection, file).keys(personId);
+            SealedPapers papers = new SealedPapers(connection, keys);
+            return Holds.concerned(new CaseTable(connection), file, personId).stream()
+                    .flatMap(each -> papers.of(each.number(), erased).stream())
+                    .toList();
         });
     }
 
@@ -248,7 +261,7 @@ public final class ErasureDesk implements Erasures {
     }
 
     private Subjects subjects(Connection connection, CaseFile file) {
-        return new Subjects(file, new FieldTable(connection, keys).kept(file.number()));
+        return new Subjects(connection, file, keys);
     }
 
     private static CaseFile file(Connection connection, String caseNumber) {

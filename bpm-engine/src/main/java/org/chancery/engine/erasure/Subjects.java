@@ -3,6 +3,7 @@ package org.chancery.engine.erasure;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,20 +20,28 @@ import org.chancery.engine.Erasures.Person;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casefile.FieldTable.Kept;
+import org.chancery.engine.papers.SealedPapers;
+import org.chancery.ledger.PersonKeys;
 
-/** Whom a case holds personal fields of, and which keys belong to each of them. */
+/** Whom a case holds personal fields or papers of, and which keys belong to each of them. */
 final class Subjects {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern LONG_NUMBER = Pattern.compile("\\p{Nd}([\\p{Z}\\p{P}\\p{S}]{0,2}\\p{Nd}){5,}");
 
     private final CaseFile file;
+    private final PersonKeys personKeys;
     private final Map<String, List<Kept>> byPerson;
 
-    Subjects(CaseFile file, List<Kept> fields) {
+    Subjects(Connection connection, CaseFile file, PersonKeys keys) {
         this.file = file;
-        this.byPerson =
-                fields.stream().collect(Collectors.groupingBy(Kept::personId, LinkedHashMap::new, Collectors.toList()));
+        this.personKeys = keys;
+        this.byPerson = new FieldTable(connection, keys)
+                .kept(file.number()).stream()
+                        .collect(Collectors.groupingBy(Kept::personId, LinkedHashMap::new, Collectors.toList()));
+        if (new SealedPapers(connection, keys).areIn(file.number())) {
+            byPerson.putIfAbsent(file.applicant(), List.of());
+        }
     }
 
     /** @param labels of a field by language tag */
@@ -41,8 +50,8 @@ final class Subjects {
         byPerson.forEach((person, kept) -> persons.add(new Person(
                 person,
                 person.equals(file.applicant()),
-                kept.stream().allMatch(Kept::isEmptied),
-                kept.stream().allMatch(field -> field.opened().erased()),
+                !kept.isEmpty() && kept.stream().allMatch(Kept::isEmptied),
+                isErased(person),
                 kept.stream()
                         .map(field -> shown(field, labels.apply(FieldTable.field(field.field()))))
                         .toList())));
@@ -86,7 +95,7 @@ final class Subjects {
     }
 
     boolean isErased(String person) {
-        return byPerson.get(person).stream().allMatch(kept -> kept.opened().erased());
+        return personKeys.erased(person);
     }
 
     /**
@@ -94,7 +103,7 @@ final class Subjects {
      * before a number was corrected, and nobody's present data stand there.
      */
     Set<String> keys(String person) {
-        Set<String> lists = byPerson.get(person).stream()
+        Set<String> lists = byPerson.getOrDefault(person, List.of()).stream()
                 .map(Kept::field)
                 .filter(FieldTable::isEntry)
                 .map(FieldTable::field)

@@ -44,6 +44,9 @@ public record FormField(
     /** The subject of a list of which each entry is about a person of its own. */
     public static final String EACH = "each";
 
+    /** The subject of a clerk's free text: it has a key, and is nobody. */
+    public static final String NOTES = "notes";
+
     /** Names of checks that only the number of one person, or of one organisation, passes. */
     private static final Set<String> IDENTIFIERS = Set.of("citizen-id", "credit-code");
 

@@ -36,6 +36,7 @@ public final class ModelCheck {
             new PublicFactRule(),
             new WorkerVariableRule(),
             new RetentionRule(),
+            new DocumentAccessRule(),
             new TargetRule(),
             new JurisdictionRule(),
             new InboxColumnRule(),

@@ -21,6 +21,7 @@ import org.w3c.dom.Element;
  * @param startForm key of the form an applicant starts it with
  * @param taskForms user task id to form key, in file order
  * @param taskGroups user task id to the groups that may take it; none for a task that falls to a person, the applicant
+ * @param opensDocuments user task id to whether it opens the applicant's documents, where the model says
  * @param names element id to its name
  * @param flows sequence flows
  * @param workerInputs task id to the variables that a worker outside is given with its work
@@ -35,6 +36,7 @@ public record ProcessFile(
         Optional<String> startForm,
         Map<String, String> taskForms,
         Map<String, Set<String>> taskGroups,
+        Map<String, Boolean> opensDocuments,
         Map<String, String> names,
         List<Flow> flows,
         Map<String, Set<String>> workerInputs,
@@ -50,6 +52,9 @@ public record ProcessFile(
 
     /** Extension property of an external task: names of the variables that are handed out with it, none without it. */
     static final String WORKER_INPUTS = "workerInputs";
+
+    /** Extension property of a user task, see {@link #opensDocuments}. */
+    static final String OPENS_DOCUMENTS = "opensDocuments";
 
     /** Extension property of the process: days, see {@link #retentionDays}. */
     static final String RETENTION_DAYS = "retentionDays";
@@ -68,6 +73,7 @@ public record ProcessFile(
     static ProcessFile of(ModelFile file, String processKey) {
         Map<String, String> taskForms = new LinkedHashMap<>();
         Map<String, Set<String>> taskGroups = new LinkedHashMap<>();
+        Map<String, Boolean> opensDocuments = new LinkedHashMap<>();
         Map<String, String> names = new LinkedHashMap<>();
         List<Flow> flows = new ArrayList<>();
         Map<String, Set<String>> workerInputs = new LinkedHashMap<>();
@@ -93,6 +99,8 @@ public record ProcessFile(
             } else if (Bpmn.is(at, "userTask")) {
                 FormReference.of(at).ifPresent(form -> taskForms.put(at.getAttribute("id"), form));
                 taskGroups.put(at.getAttribute("id"), groups(at));
+                Bpmn.property(at, OPENS_DOCUMENTS)
+                        .ifPresent(said -> opensDocuments.put(at.getAttribute("id"), said.equals("true")));
             } else if (Bpmn.is(at, "startEvent") && at.getParentNode() == process && start.isEmpty()) {
                 start = FormReference.of(at);
             }
@@ -106,6 +114,7 @@ public record ProcessFile(
                 start,
                 taskForms,
                 taskGroups,
+                opensDocuments,
                 names,
                 flows,
                 workerInputs,

@@ -28,6 +28,8 @@
  *       {@code PROCESS/ID} names one of another process, for cases that run both.
  *   <li>The extension property {@code defectsNotice} marks the task that tells an applicant what is missing, and names
  *       the applicant's task that answers it. No such task begins again before that answer.
+ *   <li>The extension property {@code opensDocuments} of a user task, {@code true} or {@code false}, says whether it opens
+ *       the applicant's documents. Without it, only one whose form shows every personal field of the start form does.
  *   <li>An external task's topic is the code of the organisation whose workers do it, or begins with it ({@code it-pay});
  *       so are the names of messages and signals that workers send. Extension properties of the task list the variables
  *       that its worker is given ({@code workerInputs}) and may set ({@code workerResults}); without them there are none.

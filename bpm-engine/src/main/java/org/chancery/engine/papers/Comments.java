@@ -24,7 +24,7 @@ import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
 
 /** The tables {@code CH_COMMENT} and {@code CH_MENTION}: what those who work on a case write to each other. */
-record Comments(Folders folders) {
+record Comments(Folders folders, Pace pace) {
 
     private static final int MOST_MENTIONED = 20;
 
@@ -47,13 +47,14 @@ record Comments(Folders folders) {
     private Comment comment(ResultSet row) throws SQLException {
         String id = row.getString("ID_");
         boolean withdrawn = Sql.instant(row, "WITHDRAWN_AT_").isPresent();
+        byte[] ciphertext = row.getBytes("SEALED_");
         Optional<String> text = withdrawn
                 ? Optional.empty()
-                : folders.open(place(row.getString("CASE_NUMBER_"), id), row.getBytes("SEALED_"))
+                : folders.open(place(row.getString("CASE_NUMBER_"), id), ciphertext)
                         .map(plain -> new String(plain, StandardCharsets.UTF_8));
         return new Comment(
                 id,
-                withdrawn ? State.WITHDRAWN : text.isPresent() ? State.SHOWN : State.ERASED,
+                withdrawn ? State.WITHDRAWN : text.isPresent() ? State.SHOWN : folders.whyClosed(ciphertext),
                 text.orElse(""),
                 row.getString("BY_"),
                 row.getString("ORG_"),
@@ -61,7 +62,7 @@ record Comments(Folders folders) {
                 row.getInt("UNREAD_") == 1);
     }
 
-    String add(Actor actor, String number, String text, List<Actor> mentioned) {
+    String add(Actor actor, String number, String text, List<Actor> mentioned, Set<String> about) {
         if (text.isBlank() || text.length() > Papers.LONGEST_COMMENT) {
             throw new NotPermitted("paper.comment-length", Map.of("most", Papers.LONGEST_COMMENT));
         }
@@ -70,23 +71,27 @@ record Comments(Folders folders) {
         }
         UUID act = Folders.actId();
         String id = RecordId.text(act);
-        CaseFile file = folders.transactions()
-                .run(connection ->
-                        folders.reader(connection, actor, number).requireStaff().file());
-        byte[] sealed =
-                folders.keyOfAll(file).seal(place(number, id), text.strip().getBytes(StandardCharsets.UTF_8));
+        Set<String> persons = folders.transactions().run(connection -> {
+            Reader author = folders.reader(connection, actor, number).requireStaff();
+            return folders.parties(connection, author).ofText(about, text);
+        });
+        byte[] ciphertext = folders.requireKeyOf(persons)
+                .seal(place(number, id), text.strip().getBytes(StandardCharsets.UTF_8));
         folders.act(actor, act, connection -> {
+            Reader author = folders.alone(connection, actor, number).requireStaff();
+            Set<String> colleagues = colleagues(connection, author.file(), mentioned);
+            requireRoom(connection, author);
             Instant now = folders.clock().instant();
             Sql.change(
                     connection,
                     "insert into CH_COMMENT (CASE_NUMBER_, ID_, SEALED_, BY_, ORG_, AT_) values (?, ?, ?, ?, ?, ?)",
                     number,
                     id,
-                    sealed,
+                    ciphertext,
                     actor.personId(),
                     actor.organisation(),
                     now);
-            for (String person : colleagues(connection, file, mentioned)) {
+            for (String person : colleagues) {
                 Sql.change(
                         connection,
                         "insert into CH_MENTION (CASE_NUMBER_, COMMENT_ID_, PERSON_ID_, AT_, UNREAD_)"
@@ -100,6 +105,16 @@ record Comments(Folders folders) {
             folders.tellOfNoCase(connection, "commented");
         });
         return id;
+    }
+
+    private void requireRoom(Connection connection, Reader author) {
+        String person = author.actor().personId();
+        String sql = "select count(*) from CH_COMMENT where CASE_NUMBER_ = ? and BY_ = ?";
+        List<Integer> written = Sql.ask(connection, sql, row -> row.getInt(1), author.number(), person);
+        if (written.getFirst() >= Papers.MOST_COMMENTS) {
+            throw new NotPermitted("paper.too-many-comments", Map.of("most", Papers.MOST_COMMENTS));
+        }
+        pace.take(person, 1);
     }
 
     /** A mention opens no case to anybody: so whoever could not follow it is not mentioned in vain. */

@@ -61,7 +61,7 @@ record Contents(Folders folders, Ledger ledger, Function<Leaf, Optional<PrivateP
         });
     }
 
-    /** @return empty if one of its persons was erased */
+    /** @return empty if a key of its persons is gone */
     Optional<byte[]> read(String number, String address) {
         List<UUID> records = folders.transactions().run(connection -> records(connection, number, address));
         ByteArrayOutputStream content = new ByteArrayOutputStream();

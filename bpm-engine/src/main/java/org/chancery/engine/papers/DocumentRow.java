@@ -5,8 +5,10 @@ import java.time.Instant;
 import java.util.List;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.Papers.Document;
+import org.chancery.engine.Papers.Party;
 import org.chancery.engine.Papers.State;
 import org.chancery.engine.Papers.Type;
+import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.Sql;
 
 /**
@@ -82,7 +84,19 @@ record DocumentRow(
                 id);
     }
 
-    Document shown(State state, String name, String salt) {
-        return new Document(id, state, name, type, size, by, organisation, at, scanned, commitment, salt);
+    boolean isHandedIn(CaseFile file) {
+        return by.equals(file.applicant());
+    }
+
+    boolean isOfOffice(Reader reader) {
+        return reader.staff() && organisation.equals(reader.actor().organisation());
+    }
+
+    Document shown(String name, String salt, List<Party> about) {
+        return new Document(id, State.SHOWN, name, type, size, by, organisation, at, scanned, commitment, salt, about);
+    }
+
+    Document notShown(State why) {
+        return new Document(id, why, "", type, size, by, organisation, at, scanned, commitment, "", List.of());
     }
 }

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
@@ -17,59 +18,57 @@ import org.chancery.engine.Papers.Document;
 import org.chancery.engine.Papers.State;
 import org.chancery.engine.Papers.Type;
 import org.chancery.engine.RecordId;
-import org.chancery.engine.Tasks;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTransitions;
 
 /**
- * The documents of cases. Who may open one follows {@link CaseRights}: the applicant all; a department its own
- * organisation's, and the applicant's while it has an open task; whoever only sees the case, none.
+ * The documents of cases. Who may open one: the applicant all; a department its own organisation's, and the
+ * applicant's during an {@link Inspection}; whoever only sees the case, none.
  */
-record Documents(Folders folders, Tasks tasks, Contents contents, Admission admission) {
+record Documents(Folders folders, Inspection inspection, Contents contents, Admission admission, Room room) {
 
     private static final int SALT = 16;
 
-    List<Document> of(Connection connection, Reader reader) {
+    List<Document> of(Connection connection, Reader reader, Parties parties) {
         List<DocumentRow> rows = DocumentRow.of(connection, reader.number());
-        boolean atWork = !rows.isEmpty() && isAtWork(reader);
-        return rows.stream().map(row -> shown(reader, atWork, row)).toList();
-    }
-
-    private boolean isAtWork(Reader reader) {
-        return reader.staff() && !tasks.inbox(reader.actor(), reader.number()).isEmpty();
+        boolean inspects = !rows.isEmpty() && inspection.isOpenTo(reader);
+        return rows.stream().map(row -> shown(reader, inspects, parties, row)).toList();
     }
 
     static boolean mayAttach(Reader reader) {
         return reader.file().endedAt().isEmpty() && (reader.staff() || reader.isApplicant());
     }
 
-    private Document shown(Reader reader, boolean atWork, DocumentRow row) {
+    private Document shown(Reader reader, boolean inspects, Parties parties, DocumentRow row) {
         if (row.withdrawn()) {
-            return row.shown(State.WITHDRAWN, "", "");
+            return row.notShown(State.WITHDRAWN);
         }
-        boolean ours =
-                reader.staff() && row.organisation().equals(reader.actor().organisation());
-        boolean handedIn = row.by().equals(reader.file().applicant());
-        if (!reader.isApplicant() && !(handedIn ? atWork : ours)) {
-            return row.shown(State.HIDDEN, "", "");
+        if (!reader.isApplicant() && !(row.isHandedIn(reader.file()) ? inspects : row.isOfOffice(reader))) {
+            return row.notShown(State.HIDDEN);
         }
         return folders.open(place(reader.number(), row.id()), row.sealed())
                 .map(plain -> row.shown(
-                        State.SHOWN,
                         new String(plain, SALT, plain.length - SALT, StandardCharsets.UTF_8),
-                        HexFormat.of().formatHex(plain, 0, SALT)))
-                .orElseGet(() -> row.shown(State.ERASED, "", ""));
+                        HexFormat.of().formatHex(plain, 0, SALT),
+                        parties.of(row.sealed())))
+                .orElseGet(() -> row.notShown(folders.whyClosed(row.sealed())));
+    }
+
+    String attach(Actor actor, String number, String name, byte[] content, Set<String> about) {
+        return room.inTurn(actor.personId(), () -> keep(actor, number, name, content, about));
     }
 
     /** The act's own record comes last: whoever finds it knows that all parts are kept. */
-    String attach(Actor actor, String number, String name, byte[] content) {
+    private String keep(Actor actor, String number, String name, byte[] content, Set<String> about) {
         UUID act = Folders.actId();
         String id = RecordId.text(act);
-        CaseFile file = folders.transactions()
-                .run(connection -> withRoom(connection, folders.reader(connection, actor, number)));
+        Set<String> persons = folders.transactions().run(connection -> {
+            Reader author = withRoom(connection, folders.reader(connection, actor, number), content.length);
+            return folders.parties(connection, author).ofDocument(about, name);
+        });
         Type type = admission.typeOf(content);
         boolean scanned = admission.scan(number, content);
-        JointKey key = folders.keyOfAll(file);
+        JointKey key = folders.requireKeyOf(persons);
         String address = key.address(number, content);
         contents.keep(actor, number, address, key, content);
 
@@ -90,23 +89,20 @@ record Documents(Folders folders, Tasks tasks, Contents contents, Admission admi
                 folders.clock().instant(),
                 false);
         folders.act(actor, act, connection -> {
-            withRoom(connection, folders.alone(connection, actor, number));
+            Reader author = withRoom(connection, folders.alone(connection, actor, number), content.length);
             refuseTwice(connection, number, row);
             row.insert(connection, number);
-            tell(connection, file, "attached", row);
+            tell(connection, author.file(), "attached", row);
         });
         return id;
     }
 
-    private CaseFile withRoom(Connection connection, Reader reader) {
+    private Reader withRoom(Connection connection, Reader reader, int size) {
         if (!mayAttach(reader.requireOpen())) {
             throw new NotPermitted("paper.staff-only", Map.of());
         }
-        int most = admission.rules().perCase();
-        if (DocumentRow.of(connection, reader.number()).size() >= most) {
-            throw new NotPermitted("paper.too-many", Map.of("most", most));
-        }
-        return reader.file();
+        room.require(connection, reader, size);
+        return reader;
     }
 
     private static void refuseTwice(Connection connection, String number, DocumentRow row) {
@@ -122,7 +118,8 @@ record Documents(Folders folders, Tasks tasks, Contents contents, Admission admi
         Found found = folders.transactions().run(connection -> {
             Reader reader = folders.reader(connection, actor, number);
             DocumentRow row = DocumentRow.of(connection, number, id);
-            return new Found(row.address(), shown(reader, isAtWork(reader), row));
+            Parties parties = folders.parties(connection, reader);
+            return new Found(row.address(), shown(reader, inspection.isOpenTo(reader), parties, row));
         });
         Document document = found.document();
         byte[] bytes = Optional.of(found.address())

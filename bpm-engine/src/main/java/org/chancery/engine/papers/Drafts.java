@@ -37,10 +37,13 @@ import org.operaton.bpm.engine.OptimisticLockingException;
  * sealed for whom the form says it is about, and for the applicant: a subject of whom nothing but a draft was ever kept
  * is not offered for erasure, and the ledger keeps every draft's ciphertext.
  */
-record Drafts(Folders folders, Tasks tasks, DeployedFiles files) {
+record Drafts(Folders folders, Tasks tasks, DeployedFiles files, Pace pace) {
 
     /** Bytes of JSON: four lists of the greatest length. */
     private static final int LARGEST = 4 * FormInput.MAX_LIST * 3;
+
+    /** Bytes that count as one save. */
+    private static final int PAGE = 4096;
 
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
@@ -73,6 +76,7 @@ record Drafts(Folders folders, Tasks tasks, DeployedFiles files) {
                     .map(Draft::values)
                     .orElse(Map.of());
             if (!Arrays.equals(json(before), json(taken))) {
+                pace.take(actor.personId(), Math.ceilDiv(json(sealed).length, PAGE));
                 write(connection, actor, taskId, sealed);
                 touch(connection, taskId, revision);
                 folders.tellOfNoCase(connection, "draft-saved");

@@ -3,31 +3,30 @@ package org.chancery.engine.papers;
 import java.sql.Connection;
 import java.time.Clock;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.Papers.State;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseKeys;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.CaseTransitions;
-import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.gate.Transition;
 import org.chancery.engine.identity.ActId;
 import org.chancery.engine.identity.Acting;
+import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.rights.CaseRights;
 import org.chancery.ledger.PersonKeys;
 
 /** What all kinds of papers need: who may come to a case's folder, the key that seals what goes in, and records. */
-record Folders(Transactions transactions, CaseRights rights, PersonKeys keys, Clock clock) {
+record Folders(Transactions transactions, CaseRights rights, PersonKeys keys, DeployedModels models, Clock clock) {
 
     /** A case that this person may not know of is answered like one that does not exist. */
     Reader reader(Connection connection, Actor actor, String number) {
@@ -37,8 +36,8 @@ record Folders(Transactions transactions, CaseRights rights, PersonKeys keys, Cl
     Optional<Reader> find(Connection connection, Actor actor, String number) {
         CaseTable cases = new CaseTable(connection);
         return cases.byNumber(number)
-                .filter(file -> rights.sight(actor, file, cases).isPresent())
-                .map(file -> new Reader(actor, file, isStaff(connection, actor, file)));
+                .flatMap(file -> rights.sight(actor, file, cases)
+                        .map(sight -> new Reader(actor, file, sight, isStaff(connection, actor, file))));
     }
 
     static boolean isStaff(Connection connection, Actor actor, CaseFile file) {
@@ -51,16 +50,12 @@ record Folders(Transactions transactions, CaseRights rights, PersonKeys keys, Cl
         return reader(connection, actor, number);
     }
 
-    /**
-     * Of everybody whom the case knows of: free text and files may be about any of them. Not within a transaction.
-     *
-     * @throws NotPermitted if all of them were erased
-     */
-    JointKey keyOfAll(CaseFile file) {
-        Set<String> persons = new HashSet<>(Set.of(file.applicant()));
-        transactions
-                .run(connection -> new FieldTable(connection, keys).kept(file.number()))
-                .forEach(field -> persons.add(field.personId()));
+    Parties parties(Connection connection, Reader reader) {
+        return new Parties(connection, reader, keys, models);
+    }
+
+    /** @throws NotPermitted if there is no {@link #keyOf} them */
+    JointKey requireKeyOf(Collection<String> persons) {
         return keyOf(persons).orElseThrow(() -> new NotPermitted("person.erased", Map.of()));
     }
 
@@ -77,6 +72,11 @@ record Folders(Transactions transactions, CaseRights rights, PersonKeys keys, Cl
 
     Optional<byte[]> open(String place, byte[] sealed) {
         return JointKey.open(keys, place, sealed);
+    }
+
+    /** Why this does not {@link #open}. */
+    State whyClosed(byte[] ciphertext) {
+        return JointKey.persons(ciphertext).stream().anyMatch(keys::erased) ? State.ERASED : State.UNREADABLE;
     }
 
     /** The id that the record of the act on this thread is to have. */

@@ -6,7 +6,7 @@ import org.chancery.engine.Papers.InternalStatus;
 import org.chancery.engine.casefile.Sql;
 
 /** The table {@code CH_INTERNAL_STATUS}: how each organisation stands with a case. */
-record InternalStatuses(Folders folders) {
+record InternalStatuses(Folders folders, Pace pace) {
 
     private static final String OWN = " where CASE_NUMBER_ = ? and ORG_ = ?";
 
@@ -31,6 +31,7 @@ record InternalStatuses(Folders folders) {
             if (of(connection, staff) == status) {
                 return;
             }
+            pace.take(actor.personId(), 1);
             Object[] row = {status, number, actor.organisation()};
             if (Sql.change(connection, "update CH_INTERNAL_STATUS set STATUS_ = ?" + OWN, row) == 0) {
                 Sql.change(

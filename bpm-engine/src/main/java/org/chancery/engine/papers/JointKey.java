@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
@@ -70,27 +71,44 @@ final class JointKey {
     }
 
     /**
-     * @return empty if one of its persons was erased
-     * @throws EngineException.NotCurrent if this node has not got one of the keys yet
-     * @throws EngineException.Failed if it was altered or moved
+     * @return empty if one of its persons was erased, or their key is missing or another one, as after a restore without
+     *     keys; also if it was altered or moved, which the audit names
      */
     static Optional<byte[]> open(PersonKeys keys, String place, byte[] sealed) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(sealed))) {
             Map<String, byte[]> found = new HashMap<>();
-            for (int left = in.readInt(); left > 0; left--) {
-                String person = in.readUTF();
+            for (String person : persons(in)) {
                 Optional<byte[]> key = keys.find(person);
-                if (key.isEmpty() && keys.erased(person)) {
+                if (key.isEmpty()) {
                     return Optional.empty();
                 }
-                found.put(person, key.orElseThrow(() -> new EngineException.NotCurrent(null)));
+                found.put(person, key.get());
             }
             return Optional.of(new JointKey(found)
                     .cipher(Cipher.DECRYPT_MODE, in.readNBytes(NONCE), place)
                     .doFinal(in.readAllBytes()));
+        } catch (AEADBadTagException e) {
+            return Optional.empty();
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new EngineException.Failed(place + " is not as it was sealed", e);
         }
+    }
+
+    /** The ids of those whose erasure destroys this. */
+    static Set<String> persons(byte[] ciphertext) {
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(ciphertext))) {
+            return persons(in);
+        } catch (IOException e) {
+            throw new EngineException.Failed("a paper does not say for whom it is sealed", e);
+        }
+    }
+
+    private static Set<String> persons(DataInputStream in) throws IOException {
+        Set<String> persons = new TreeSet<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            persons.add(in.readUTF());
+        }
+        return persons;
     }
 
     private Cipher cipher(int mode, byte[] nonce, String place) throws GeneralSecurityException {

@@ -3,6 +3,7 @@ package org.chancery.engine.papers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
@@ -12,7 +13,7 @@ import org.chancery.engine.Papers;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.rights.CaseRights;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -35,16 +36,23 @@ public final class PaperDesk implements Papers {
             Function<Leaf, Optional<PrivatePart>> opening,
             PersonKeys keys,
             Transactions transactions,
-            DeployedFiles files,
+            DeployedModels models,
             CaseRights rights,
             Tasks tasks) {
         this.transactions = transactions;
-        this.folders = new Folders(transactions, rights, keys, config.clock());
-        this.drafts = new Drafts(folders, tasks, files);
+        this.folders = new Folders(transactions, rights, keys, models, config.clock());
+        DocumentRules rules = config.documents();
+        Pace saving = new Pace(config.clock(), rules.allowance().draftsPerHour());
+        Pace noting = new Pace(config.clock(), rules.allowance().commentsPerHour());
+        this.drafts = new Drafts(folders, tasks, models.files(), saving);
         this.documents = new Documents(
-                folders, tasks, new Contents(folders, ledger, opening), new Admission(config.documents()));
-        this.comments = new Comments(folders);
-        this.statuses = new InternalStatuses(folders);
+                folders,
+                new Inspection(tasks, models.files()),
+                new Contents(folders, ledger, opening),
+                new Admission(rules),
+                new Room(rules, config.clock()));
+        this.comments = new Comments(folders, noting);
+        this.statuses = new InternalStatuses(folders, noting);
     }
 
     @Override
@@ -64,7 +72,12 @@ public final class PaperDesk implements Papers {
             Optional<Internal> internal = reader.staff()
                     ? Optional.of(new Internal(statuses.of(connection, reader), comments.of(connection, reader)))
                     : Optional.empty();
-            return new Folder(documents.of(connection, reader), Documents.mayAttach(reader), internal);
+            Parties parties = folders.parties(connection, reader);
+            return new Folder(
+                    documents.of(connection, reader, parties),
+                    Documents.mayAttach(reader),
+                    internal,
+                    parties.offered());
         });
     }
 
@@ -74,8 +87,8 @@ public final class PaperDesk implements Papers {
     }
 
     @Override
-    public String attach(Actor actor, String caseNumber, String name, byte[] content) {
-        return documents.attach(actor, caseNumber, name, content);
+    public String attachAbout(Actor actor, String caseNumber, String name, byte[] content, Set<String> about) {
+        return documents.attach(actor, caseNumber, name, content, about);
     }
 
     @Override
@@ -89,8 +102,8 @@ public final class PaperDesk implements Papers {
     }
 
     @Override
-    public String comment(Actor actor, String caseNumber, String text, List<Actor> mentioned) {
-        return comments.add(actor, caseNumber, text, mentioned);
+    public String commentAbout(Actor actor, String caseNumber, String text, List<Actor> mentioned, Set<String> about) {
+        return comments.add(actor, caseNumber, text, mentioned, about);
     }
 
     @Override

@@ -4,13 +4,14 @@ import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.rights.CaseRights.Sight;
 
 /**
  * Somebody before a case that they may know of.
  *
  * @param staff whether their department has or had a task in it; nobody is staff in an application of their own
  */
-record Reader(Actor actor, CaseFile file, boolean staff) {
+record Reader(Actor actor, CaseFile file, Sight sight, boolean staff) {
 
     boolean isApplicant() {
         return is(file.applicant());

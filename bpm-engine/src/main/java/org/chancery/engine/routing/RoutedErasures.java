@@ -46,6 +46,15 @@ public record RoutedErasures(RunningShards shards, Applicants applicants) implem
     }
 
     @Override
+    public List<Paper> papers(Actor actor, String caseNumber, String personId) {
+        List<Paper> papers = new ArrayList<>(of(caseNumber).papers(actor, caseNumber, personId));
+        applicants
+                .casesBeside(caseNumber, personId)
+                .forEach(other -> papers.addAll(of(other).papers(actor, other, personId)));
+        return papers;
+    }
+
+    @Override
     public String request(Actor actor, String caseNumber, String personId, Ground ground, boolean despiteHolds) {
         List<String> others = applicants.casesBeside(caseNumber, personId).stream()
                 .filter(other -> !isRequested(shards.of(other), personId))

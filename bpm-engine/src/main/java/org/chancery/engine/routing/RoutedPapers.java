@@ -3,6 +3,7 @@ package org.chancery.engine.routing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentRules;
 import org.chancery.engine.Papers;
@@ -31,8 +32,10 @@ public record RoutedPapers(RunningShards shards) implements Papers {
     }
 
     @Override
-    public String attach(Actor actor, String caseNumber, String name, byte[] content) {
-        return of(caseNumber).attach(actor, caseNumber, name, content);
+    public String attachAbout(Actor actor, String caseNumber, String name, byte[] content, Set<String> about) {
+        return about.isEmpty() // goes on while a cluster rolls
+                ? of(caseNumber).attach(actor, caseNumber, name, content)
+                : of(caseNumber).attachAbout(actor, caseNumber, name, content, about);
     }
 
     @Override
@@ -46,8 +49,10 @@ public record RoutedPapers(RunningShards shards) implements Papers {
     }
 
     @Override
-    public String comment(Actor actor, String caseNumber, String text, List<Actor> mentioned) {
-        return of(caseNumber).comment(actor, caseNumber, text, mentioned);
+    public String commentAbout(Actor actor, String caseNumber, String text, List<Actor> mentioned, Set<String> about) {
+        return about.isEmpty() // goes on while a cluster rolls
+                ? of(caseNumber).comment(actor, caseNumber, text, mentioned)
+                : of(caseNumber).commentAbout(actor, caseNumber, text, mentioned, about);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Papers;
 import org.chancery.engine.Shards;
 import org.chancery.engine.Tasks;
 import org.chancery.ledger.LedgerException;
@@ -51,6 +52,15 @@ public record Insistence(Duration patience) {
             call.run();
             return true;
         });
+    }
+
+    /** Attaches a document, this person's first of the case, and gives its id: an attempt in doubt may have done it. */
+    public String attach(Papers papers, Actor actor, String number, byte[] content, Set<String> about) {
+        try {
+            return on(() -> papers.attachAbout(actor, number, "lease.pdf", content, about));
+        } catch (EngineException.AlreadyDone done) {
+            return on(() -> papers.folder(actor, number)).documents().getLast().id();
+        }
     }
 
     /**

@@ -5,12 +5,14 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
+import java.util.List;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.Refusals;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Erasures.Erasure;
+import org.chancery.engine.Erasures.Paper;
 import org.chancery.engine.Erasures.State;
 
 /** One erasure: whom it concerns, where it stands, and the decision, if it is this officer's to take. */
@@ -37,7 +39,8 @@ class DecisionPanel extends Section {
                 .forEach(person -> add(words.whom(person, getLocale())));
         add(words.facts(erasure, getLocale()));
         if (erasure.state() == State.REQUESTED) {
-            add(decision());
+            List<Paper> papers = engine.erasures().papers(SignedIn.actor(), erasure.caseNumber(), erasure.person());
+            add(new PapersAtStake(papers, words), decision());
         }
     }
 

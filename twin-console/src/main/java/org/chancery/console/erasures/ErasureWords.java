@@ -14,6 +14,7 @@ import org.chancery.console.shell.Texts;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Erasures.Erasure;
 import org.chancery.engine.Erasures.Hold;
+import org.chancery.engine.Erasures.Paper;
 import org.chancery.engine.Erasures.Person;
 import org.chancery.engine.Erasures.State;
 import org.chancery.engine.Notices;
@@ -83,6 +84,14 @@ public final class ErasureWords {
         return hold.until()
                 .map(until -> say(locale, "erasure.hold.RETENTION", hold.caseNumber(), time.day(until, locale)))
                 .orElseGet(() -> say(locale, "erasure.hold.OPEN_CASE", hold.caseNumber()));
+    }
+
+    String paper(Paper paper, Locale locale) {
+        String by = who(paper.by(), locale);
+        String author = texts.find("org." + paper.organisation(), locale)
+                .map(office -> say(locale, "person.of", by, office))
+                .orElse(by);
+        return say(locale, "erasures.paper." + paper.kind(), paper.caseNumber(), author, minute(paper.at(), locale));
     }
 
     Facts facts(Erasure erasure, Locale locale) {

@@ -90,6 +90,7 @@ class PersonsPanel extends Section {
                     getTranslation("erasures.request.title"),
                     getTranslation(person.applicant() ? "erasures.request.applicant" : "erasures.request.text"));
             what.add(words.whom(person, getLocale()));
+            what.add(new PapersAtStake(engine.erasures().papers(actor, caseNumber, person.id()), words));
             Div form = new Div(what);
             if (!holds.isEmpty()) {
                 UnorderedList held = new UnorderedList();

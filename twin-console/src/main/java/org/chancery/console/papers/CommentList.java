@@ -3,6 +3,7 @@ package org.chancery.console.papers;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
@@ -17,6 +18,7 @@ import org.chancery.console.access.SignedIn;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Papers;
 import org.chancery.engine.Papers.Comment;
+import org.chancery.engine.Papers.Party;
 import org.chancery.engine.Papers.State;
 
 /** The comments of a case, oldest first, and the field for the next one. */
@@ -31,6 +33,9 @@ class CommentList extends Div {
     private final transient Runnable changed;
     private final Div list = new Div();
     private final Element text = new Element("textarea");
+    private final AboutWhom whom =
+            new AboutWhom(getTranslation("papers.about.comment"), getTranslation("papers.about.comment.hint"));
+    private final NativeDetails about = new NativeDetails(getTranslation("papers.about.open"), whom);
     private final Outcome outcome;
     private transient Optional<List<Comment>> shown = Optional.empty();
 
@@ -44,7 +49,7 @@ class CommentList extends Div {
         send.addClassName("action");
         add(list, outcome, field());
         offerColleagues();
-        add(send);
+        add(about, send);
     }
 
     private Div field() {
@@ -87,14 +92,17 @@ class CommentList extends Div {
                 .collect(Collectors.joining(", "));
         List<Actor> actors = mentioned.stream().map(Account::actor).toList();
         if (outcome.of(
-                () -> with.papers().comment(SignedIn.actor(), number, typed(), actors),
+                () -> with.papers().commentAbout(SignedIn.actor(), number, typed(), actors, whom.ticked()),
                 getTranslation(names.isEmpty() ? "papers.comment.sent" : "papers.comment.told", names))) {
             text.setProperty("value", "");
+            whom.clear();
             changed.run();
         }
     }
 
-    void show(List<Comment> comments) {
+    void show(List<Comment> comments, List<Party> parties) {
+        whom.offer(parties);
+        about.setVisible(whom.isVisible());
         if (shown.equals(Optional.of(comments))) {
             return;
         }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Facts;
 import org.chancery.engine.Papers.Document;
+import org.chancery.engine.Papers.Party;
 import org.chancery.engine.Papers.State;
 
 /** A case's documents, each one click from being open, and the way to add one. */
@@ -26,10 +27,12 @@ class DocumentList extends Div {
     private final transient Runnable changed;
     private final Div list = new Div();
     private final Outcome outcome;
+    private final AboutWhom whom =
+            new AboutWhom(getTranslation("papers.about.document"), getTranslation("papers.about.document.hint"));
     private final DocumentUpload upload;
     private transient Optional<Shown> shown = Optional.empty();
 
-    private record Shown(List<Document> documents, boolean open) {}
+    private record Shown(List<Document> documents, boolean open, List<Party> parties) {}
 
     DocumentList(Folders with, String number, Runnable changed) {
         this.with = with;
@@ -37,20 +40,23 @@ class DocumentList extends Div {
         this.changed = changed;
         addClassName("documents");
         outcome = new Outcome(with.refusals);
-        upload = new DocumentUpload(with.papers(), number, refusal -> {
-            outcome.tell(refusal, getTranslation("papers.attached"));
+        upload = new DocumentUpload(with.papers(), number, whom, refusal -> {
+            if (outcome.tell(refusal, getTranslation("papers.attached"))) {
+                whom.clear();
+            }
             changed.run();
         });
         add(list, outcome, upload);
     }
 
     /** @param open whether the reader may add and withdraw */
-    void show(List<Document> documents, boolean open) {
-        Optional<Shown> now = Optional.of(new Shown(documents, open));
+    void show(List<Document> documents, boolean open, List<Party> parties) {
+        Optional<Shown> now = Optional.of(new Shown(documents, open, parties));
         if (now.equals(shown)) {
             return;
         }
         shown = now;
+        whom.offer(parties);
         upload.setVisible(open);
         UnorderedList items = new UnorderedList();
         items.addClassName("papers");
@@ -74,12 +80,14 @@ class DocumentList extends Div {
                 document.type().name(),
                 Math.ceilDiv(document.size(), 1024)));
         about.addClassName("byline");
+        Span erasedWith = new Span(whom.told(document.about()));
+        erasedWith.addClassName("byline");
         Div more = new Div(proof(document));
         more.addClassName("paper-acts");
         if (open && document.by().equals(SignedIn.actor().personId())) {
             more.add(new Withdrawal(document.name(), () -> withdraw(document)));
         }
-        return new ListItem(link, about, byline, more);
+        return new ListItem(link, about, byline, erasedWith, more);
     }
 
     private NativeDetails proof(Document document) {

@@ -9,12 +9,14 @@ import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
+import com.vaadin.flow.server.VaadinRequest;
 import com.vaadin.flow.server.streams.ElementRequestHandler;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.chancery.console.access.SignedIn;
@@ -33,7 +35,7 @@ class DocumentUpload extends Component implements HasComponents {
     private static final String ID = "document-file";
 
     /** @param told of each file whether it was refused; within the screen's own thread */
-    DocumentUpload(Papers papers, String number, Consumer<Optional<EngineException>> told) {
+    DocumentUpload(Papers papers, String number, AboutWhom whom, Consumer<Optional<EngineException>> told) {
         DocumentRules rules = papers.rules();
         List<Type> types = rules.types().stream().sorted().toList();
         NativeLabel label = new NativeLabel(getTranslation("papers.attach.label"));
@@ -44,7 +46,7 @@ class DocumentUpload extends Component implements HasComponents {
                 rules.largest() / 1024));
         hint.setId(ID + "-hint");
         hint.addClassName("hint");
-        add(label, hint);
+        add(whom, label, hint);
         String accepted =
                 types.stream().map(type -> type.media() + ",." + type.ending()).collect(Collectors.joining(","));
         getElement()
@@ -75,13 +77,18 @@ class DocumentUpload extends Component implements HasComponents {
             }
             // never more, whatever length was announced; one byte too many is enough for the engine to refuse it
             byte[] content = request.getInputStream().readNBytes(papers.rules().largest() + 1);
-            String name = URLDecoder.decode(
-                    Objects.requireNonNullElse(request.getHeader("X-Filename"), ""), StandardCharsets.UTF_8);
+            String name = header(request, "X-Filename");
+            // the ticks come with the file: the page's own word of the last one may still be on its way
+            Set<String> about = header(request, "X-About").lines().collect(Collectors.toSet());
             Optional<EngineException> refusal =
-                    Outcome.refusalOf(() -> papers.attach(SignedIn.actor(), number, name, content));
+                    Outcome.refusalOf(() -> papers.attachAbout(SignedIn.actor(), number, name, content, about));
             session.access(() -> getUI().ifPresent(page -> page.access(() -> told.accept(refusal))));
             response.setStatus(HttpStatus.NO_CONTENT.value());
         };
+    }
+
+    private static String header(VaadinRequest request, String name) {
+        return URLDecoder.decode(Objects.requireNonNullElse(request.getHeader(name), ""), StandardCharsets.UTF_8);
     }
 
     @Override

@@ -54,12 +54,12 @@ class FolderPanel extends Div {
     }
 
     private void show(Folder folder) {
-        documents.show(folder.documents(), folder.mayAttach());
+        documents.show(folder.documents(), folder.mayAttach(), folder.parties());
         internal.setVisible(folder.internal().isPresent());
         folder.internal().ifPresent(ours -> {
             status.show(ours.status());
             status.setVisible(folder.mayAttach());
-            comments.show(ours.comments());
+            comments.show(ours.comments(), folder.parties());
         });
     }
 }

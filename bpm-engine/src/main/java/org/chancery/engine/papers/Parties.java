@@ -1,0 +1,170 @@
+package org.chancery.engine.papers;
+
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.Papers.Party;
+import org.chancery.engine.casefile.CasePersons;
+import org.chancery.engine.casefile.FieldTable;
+import org.chancery.engine.casefile.FieldTable.Kept;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.model.DeployedModels;
+import org.chancery.engine.model.ProcessFile;
+import org.chancery.ledger.PersonKeys;
+
+/** Whom the papers of one case can be about, as one reader finds it now, and so under whose keys a new one is sealed. */
+final class Parties {
+
+    /** Of each list of persons: a key is made for each, whether somebody comes or not. */
+    private static final int NEXT_PLACES = 5;
+
+    private final Reader reader;
+    private final PersonKeys keys;
+    private final DeployedModels models;
+    private final CasePersons ids;
+    private final List<Kept> kept;
+
+    /** Everybody but the applicant who is not erased, by person id; their fields in the order of the forms. */
+    private final Map<String, List<Kept>> others = new LinkedHashMap<>();
+
+    /** What this reader can tick, and the person ids that each stands for. */
+    private final Map<Party, Set<String>> choices = new LinkedHashMap<>();
+
+    Parties(Connection connection, Reader reader, PersonKeys keys, DeployedModels models) {
+        this.reader = reader;
+        this.keys = keys;
+        this.models = models;
+        ids = CasePersons.of(reader.file());
+        kept = new FieldTable(connection, keys).kept(reader.number());
+        List<String> order = entered(Stream.concat(process().startForm().stream(), taskForms()))
+                .map(FormField::key)
+                .toList();
+        Set<String> nobodyElse = Set.of(ids.applicant(), ids.id(FormField.NOTES));
+        kept.stream()
+                .filter(field -> !nobodyElse.contains(field.personId()))
+                .filter(field -> !field.opened().erased())
+                .sorted(Names.inOrder(order))
+                .forEach(field -> others.computeIfAbsent(field.personId(), person -> new ArrayList<>())
+                        .add(field));
+        offer();
+    }
+
+    /** Those among whom this reader chooses. */
+    List<Party> offered() {
+        return List.copyOf(choices.keySet());
+    }
+
+    /** Those of the {@linkplain #offered offered} with whom this is erased. */
+    List<Party> of(byte[] ciphertext) {
+        Set<String> persons = JointKey.persons(ciphertext);
+        return choices.entrySet().stream()
+                .filter(choice -> choice.getValue().stream().anyMatch(persons::contains))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Person ids for a file, which nobody here can read: if its author does not say, it is about everybody. */
+    Set<String> ofDocument(Set<String> about, String name) {
+        Set<String> persons = ofText(about, name);
+        if (about.isEmpty()) {
+            persons.addAll(others.keySet());
+            persons.addAll(newcomers());
+        }
+        return persons;
+    }
+
+    /**
+     * Person ids: the applicant, whom its author says, and whomever it names, be that known to the author or not.
+     *
+     * @throws NotPermitted if one of these parties is not offered
+     */
+    Set<String> ofText(Set<String> about, String text) {
+        Set<String> persons = new HashSet<>(Set.of(ids.applicant()));
+        Map<String, Set<String>> byParty = new HashMap<>();
+        choices.forEach((party, each) -> byParty.put(party.id(), each));
+        if (!byParty.keySet().containsAll(about)) {
+            throw new NotPermitted("paper.unknown-party", Map.of());
+        }
+        about.forEach(party -> persons.addAll(byParty.get(party)));
+        others.forEach((person, fields) -> {
+            if (Names.standIn(text, fields)) {
+                persons.add(person);
+            }
+        });
+        if (keys.erased(ids.applicant())) { // or there might be no erasure left that could reach it
+            kept.forEach(field -> persons.add(field.personId()));
+        }
+        return persons;
+    }
+
+    private void offer() {
+        choices.put(new Party(Party.APPLICANT, Map.of(), ""), Set.of(ids.applicant()));
+        others.forEach((person, fields) -> fields.stream()
+                .filter(field -> reader.sight().knows(field.field()))
+                .findFirst()
+                .ifPresent(field -> choices.put(party(field), Set.of(person))));
+        Set<String> newcomers = newcomers();
+        if (!newcomers.isEmpty()) {
+            choices.put(new Party(Party.NEWCOMER, Map.of(), ""), newcomers);
+        }
+    }
+
+    private Party party(Kept first) {
+        String name = first.field();
+        String field = FieldTable.field(name);
+        String place = FieldTable.isEntry(name) ? " " + (FieldTable.place(name) + 1) : "";
+        Map<String, String> labels = new HashMap<>();
+        for (String language : List.of("zh-CN", "en")) {
+            Map<String, String> texts = models.texts(reader.file().definitionId(), language);
+            labels.put(language, texts.getOrDefault("field." + field, field) + place);
+        }
+        return new Party(
+                name, labels, reader.sight().shows(name) ? Names.of(first).findFirst().orElse("") : "");
+    }
+
+    /** The ids that those will have whom a task's form can yet bring into the case. */
+    private Set<String> newcomers() {
+        Set<String> persons = new HashSet<>();
+        entered(taskForms()).forEach(field -> {
+            if (field.isOfPersons()) {
+                int next = nextPlace(field.key());
+                for (int place = next; place < next + NEXT_PLACES; place++) {
+                    persons.add(ids.id(FieldTable.entry(field.key(), place)));
+                }
+            } else if (!Set.of(FormField.APPLICANT, FormField.NOTES).contains(field.subject())) {
+                persons.add(ids.id(field.subject()));
+            }
+        });
+        kept.forEach(field -> persons.remove(field.personId()));
+        return persons;
+    }
+
+    private int nextPlace(String list) {
+        return kept.stream()
+                .map(Kept::field)
+                .filter(name -> FieldTable.isEntry(name) && FieldTable.field(name).equals(list))
+                .mapToInt(name -> FieldTable.place(name) + 1)
+                .max()
+                .orElse(0);
+    }
+
+    private Stream<FormField> entered(Stream<String> forms) {
+        return forms.flatMap(form -> models.files().form(reader.file().definitionId(), form).fields().stream())
+                .filter(FormField::takesPersonal);
+    }
+
+    private Stream<String> taskForms() {
+        return process().taskForms().values().stream();
+    }
+
+    private ProcessFile process() {
+        return models.files().process(reader.file().definitionId());
+    }
+}
