@@ -19,7 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Field;
 import org.chancery.console.shell.Refusals;
@@ -53,6 +55,9 @@ class BulkDialog extends HtmlContainer {
     private final AtomicBoolean stopped = new AtomicBoolean();
     private boolean acted;
 
+    /** The one whose dry run is wanted; null if none is. */
+    private transient volatile Bulk rehearsed;
+
     /** @param closed is told whether anything was begun */
     BulkDialog(Inboxes inboxes, InboxWords words, Refusals refusals, Consumer<Boolean> closed) {
         this.inboxes = inboxes;
@@ -78,7 +83,7 @@ class BulkDialog extends HtmlContainer {
         Consumer<String> dryRun = to -> {
             Selection selection = address.selection();
             Bulk.Request request = new Bulk.Request(act, to, address.filter(), selection.all(), selection.tasks());
-            offer(Bulk.dryRun(inboxes, actor, request), request(request, choices), true);
+            rehearse(Bulk.of(inboxes, actor, request), request(request, choices));
         };
         if (act != Act.REASSIGN) {
             dryRun.accept("");
@@ -90,6 +95,7 @@ class BulkDialog extends HtmlContainer {
             if (colleagues.contains(to.value())) {
                 dryRun.accept(to.value());
             } else {
+                rehearsed = null;
                 show(new Paragraph(words.t(colleagues.isEmpty() ? "inbox.bulk.to.nobody" : "inbox.bulk.to.hint")));
                 buttons.add(close("inbox.bulk.cancel"));
             }
@@ -112,52 +118,76 @@ class BulkDialog extends HtmlContainer {
         return exact;
     }
 
-    private void offer(Bulk bulk, Paragraph request, boolean undoable) {
+    private void rehearse(Bulk bulk, Paragraph request) {
+        rehearsed = bulk;
+        show(request);
+        Consumer<Integer> progress = progress("inbox.bulk.dry.progress", bulk.unrehearsed());
+        buttons.add(close("inbox.bulk.cancel"));
+        apart(() -> work(bulk::rehearse, () -> bulk.unrehearsed() > 0 && rehearsed == bulk, progress), halt -> {
+            if (rehearsed == bulk) {
+                offer(bulk, request, halt);
+            }
+        });
+    }
+
+    private void offer(Bulk bulk, Paragraph request, Optional<EngineException> halt) {
+        body.removeAll(); // the button that closes stays: it may have the focus
+        if (halt.isPresent()) {
+            body.add(request, refusals.notice(halt.get(), words.locale()));
+            return;
+        }
         String counted = words.t(
                 "inbox.bulk.dry",
                 bulk.total(),
                 bulk.left(),
                 bulk.unchanged(),
                 bulk.refused().size());
-        show(request, strong(counted), reasons(bulk), new Paragraph(words.t("inbox.bulk.dry.note")));
+        body.add(request, strong(counted), reasons(bulk), new Paragraph(words.t("inbox.bulk.dry.note")));
         if (bulk.left() > 0) {
-            buttons.add(primary(words.t("inbox.bulk.go", bulk.left()), () -> run(bulk, undoable)));
+            buttons.addComponentAsFirst(primary(words.t("inbox.bulk.go", bulk.left()), () -> run(bulk, true)));
         }
-        buttons.add(close("inbox.bulk.cancel"));
     }
 
-    /** On a thread of its own, which alone touches the bulk until it has ended. It stops when this dialog goes. */
     private void run(Bulk bulk, boolean undoable) {
         acted = true;
         stopped.set(false);
         ask.removeAll();
-        int all = bulk.left();
-        Element bar = new Element("progress").setAttribute("max", String.valueOf(all));
-        bar.setAttribute("value", "0").setAttribute("aria-label", words.t("inbox.bulk.progress.label"));
-        Paragraph so = new Paragraph(words.t("inbox.bulk.progress", 0, all));
-        so.getElement().setAttribute("aria-hidden", "true"); // the bar tells it, and not four times a second
-        show(so);
-        body.getElement().appendChild(bar);
+        show();
+        Consumer<Integer> progress = progress("inbox.bulk.progress", bulk.left());
         NativeButton stop = action("bulk-stop", words.t("inbox.bulk.stop"), () -> stopped.set(true));
         buttons.add(stop);
         stop.focus();
-        UI ui = UI.getCurrent();
-        Consumer<Integer> progress = ui.accessLater(
-                (Integer made) -> {
-                    bar.setAttribute("value", String.valueOf(made));
-                    so.setText(words.t("inbox.bulk.progress", made, all));
-                },
-                () -> stopped.set(true));
-        Consumer<Optional<EngineException>> ended =
-                ui.accessLater((Optional<EngineException> halt) -> result(bulk, halt, undoable), () -> {});
-        Thread.ofPlatform().daemon().name("bulk").start(() -> ended.accept(work(bulk, progress)));
+        apart(() -> work(bulk::proceed, () -> bulk.left() > 0, progress), halt -> result(bulk, halt, undoable));
     }
 
-    private Optional<EngineException> work(Bulk bulk, Consumer<Integer> progress) {
+    /** Adds a bar; what is returned moves it, from any thread. */
+    private Consumer<Integer> progress(String text, int all) {
+        Element bar = new Element("progress").setAttribute("max", String.valueOf(all));
+        bar.setAttribute("value", "0").setAttribute("aria-label", words.t("inbox.bulk.progress.label"));
+        Paragraph so = new Paragraph(words.t(text, 0, all));
+        so.getElement().setAttribute("aria-hidden", "true"); // the bar tells it, and not four times a second
+        body.add(so);
+        body.getElement().appendChild(bar);
+        return UI.getCurrent()
+                .accessLater(
+                        (Integer made) -> {
+                            bar.setAttribute("value", String.valueOf(made));
+                            so.setText(words.t(text, made, all));
+                        },
+                        () -> stopped.set(true));
+    }
+
+    /** On a thread of its own, which alone touches the bulk until it has ended. It stops when this dialog goes. */
+    private static void apart(Supplier<Optional<EngineException>> work, Consumer<Optional<EngineException>> ended) {
+        Consumer<Optional<EngineException>> told = UI.getCurrent().accessLater(ended::accept, () -> {});
+        Thread.ofPlatform().daemon().name("bulk").start(() -> told.accept(work.get()));
+    }
+
+    private Optional<EngineException> work(Runnable step, BooleanSupplier more, Consumer<Integer> progress) {
         long told = System.nanoTime();
         try {
-            for (int made = 1; bulk.left() > 0 && !stopped.get(); made++) {
-                bulk.proceed();
+            for (int made = 1; more.getAsBoolean() && !stopped.get(); made++) {
+                step.run();
                 if (System.nanoTime() - told > TELL_NANOS) {
                     told = System.nanoTime();
                     progress.accept(made);
