@@ -207,9 +207,9 @@ class InboxBrowserIT {
     @Test
     @Order(9)
     void whatIsMineAndOverdueInOneDistrictIsTwoClicksAway() {
-        held("乌鲁木齐白桦软件有限公司", "650103", -1);
-        held("乌鲁木齐雪松软件有限公司", "650102", -1);
-        held("乌鲁木齐沙枣软件有限公司", "650103", 1);
+        held("乌鲁木齐白桦软件有限公司", "650103", "红柳路2号", -1);
+        held("乌鲁木齐雪松软件有限公司", "650102", "云杉街2号", -1);
+        held("乌鲁木齐沙枣软件有限公司", "650103", "红柳路3号", 1);
         Page clerk = office.person("registrar");
         clerk.locator("#list-MINE_OVERDUE").click();
         lists(clerk, "乌鲁木齐白桦软件有限公司", "乌鲁木齐雪松软件有限公司");
@@ -218,8 +218,8 @@ class InboxBrowserIT {
     }
 
     /** Files a case whose task the registrar holds, due in so many days. */
-    private static void held(String company, String division, int days) {
-        String number = file(company, Map.of("division", division, "address", company + "路1号"));
+    private static void held(String company, String division, String address, int days) {
+        String number = file(company, Map.of("division", division, "address", address));
         Actor registrar = FiledCase.actor(office, "registrar");
         Tasks tasks = office.part(Engine.class).tasks();
         String id = tasks.inbox(registrar, number).getFirst().id();
