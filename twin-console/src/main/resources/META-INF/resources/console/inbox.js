@@ -1,14 +1,12 @@
-// The inbox's list is one stop for Tab, and the arrows rove in it. What the server draws anew keeps the focus.
+// The inbox's list is one stop for Tab, and the arrows rove in it.
 (() => {
   const CONTROLS = 'a, input';
-  let focused = null;
 
   function rove(list, row) {
     for (const control of list.querySelectorAll(CONTROLS)) control.tabIndex = row.contains(control) ? 0 : -1;
   }
 
   document.addEventListener('focusin', ({ target }) => {
-    focused = target.closest('.inbox') ? target : null;
     const row = target.closest('.task-list > li');
     if (row) rove(row.parentElement, row);
   });
@@ -34,11 +32,6 @@
     const list = document.querySelector('.task-list');
     if (list?.querySelector('a:not([tabindex])')) {
       rove(list, list.querySelector('[aria-current]')?.closest('li') ?? list.firstElementChild);
-    }
-    if (focused?.id && !focused.isConnected && document.activeElement === document.body) {
-      const id = focused.id;
-      focused = null;
-      document.getElementById(id)?.focus({ preventScroll: true });
     }
   }
 

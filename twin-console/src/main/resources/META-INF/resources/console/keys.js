@@ -6,12 +6,16 @@
     'Ctrl+Alt+C': 'claim',
     'Ctrl+Alt+L': 'list',
     'Ctrl+Alt+F': 'form',
+    'Ctrl+Alt+P': 'papers',
     'Ctrl+Shift+F': 'filters',
   };
   const PRESSED = ['next', 'claim'];
   /** Where search and the next task are found by whoever asks for them on another page. */
   const ELSEWHERE = { search: ['inbox', 'cases'], next: ['inbox'] };
   const FIELDS = 'input, select, textarea';
+  const TYPED = ['search', 'form', 'papers'];
+  /** A task's form begins with the application, which is only read. */
+  const EDITABLE = `:is(${FIELDS}):not([readonly], .fjs-readonly *)`;
   const CONTROLS = `a[href], button, summary, ${FIELDS}, [tabindex='0']`;
   const PATIENCE_MILLIS = 10_000;
 
@@ -32,7 +36,7 @@
       return;
     }
     if (element.matches('details')) element.open = true;
-    const wanted = name === 'form' || name === 'search' ? [FIELDS] : ['a[aria-current], [aria-current] a', 'a[href]'];
+    const wanted = TYPED.includes(name) ? [EDITABLE] : ['a[aria-current], [aria-current] a', 'a[href]'];
     const within = [...wanted, CONTROLS].map((selector) => first(element, selector)).find(Boolean);
     const target = element.matches(CONTROLS) ? element : (within ?? element);
     if (!target.matches(CONTROLS)) target.tabIndex = -1;

@@ -8,13 +8,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Looks at a page as people see it: on a desk's screen, a wide one and a phone, light and dark. Keeps a picture of each look
- * and notes what nobody should have to see.
+ * Looks at a page as people see it: on a desk's screen, a wide one and a phone, light and dark, and notes what nobody
+ * should have to see. Keeps two pictures of it, and with {@code -Dchancery.pictures=all} one of each look.
  */
 final class Gallery {
 
@@ -24,8 +27,7 @@ final class Gallery {
     private static final int HEIGHT = 800;
     private static final int TALLEST = 6000;
 
-    /** The README shows this one in English, on a desk, light. */
-    private static final String README = "case";
+    private static final boolean ALL_PICTURES = "all".equals(System.getProperty("chancery.pictures"));
 
     /** Written by people or named in Chinese wherever they stand; all else must be in the reader's language. */
     private static final List<String> ENTERED = List.of(
@@ -47,12 +49,7 @@ final class Gallery {
 
     private static final Pattern HAN = Pattern.compile("\\p{IsHan}[\\p{IsHan}，。：（）、？]*");
     private static final Pattern ENGLISH = Pattern.compile("\\b[A-Za-z]{3,}( [a-z]{2,}){2,}");
-    private static final Pattern KEY = Pattern.compile("(?<![\\w./-])("
-            + "access|applied|apply|audit|availability|case|cases|deploy|due|element|entry|erasure|erasures|failure|field|form|inbox|ledger"
-            + "|figures|keys"
-            + "|clock|deadlines|waiting"
-            + "|login|lost|models|nav|option|org|pager|peer|person|problem|refusal|role|rule|services|session|shard|shards|status|text"
-            + "|trail|transition|verify)\\.[A-Za-z][\\w.-]*");
+    private static final Pattern KEY = Pattern.compile("(?<![\\w./@-])(" + beginningsOfKeys() + ")\\.[A-Za-z][\\w.-]*");
 
     private final Path folder;
     private final List<String> findings = new ArrayList<>();
@@ -71,44 +68,62 @@ final class Gallery {
      */
     void look(Page page, String name, String language) {
         words(page, name, language);
-        for (int width : List.of(DESK, PHONE)) {
-            page.setViewportSize(width, HEIGHT);
-            boolean desk = width == DESK;
-            sideways(page, name + "-" + language + (desk ? "-desk" : "-phone"));
-            page.setViewportSize(width, height(page));
-            for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
-                if (language.equals("en") && desk == (scheme == ColorScheme.LIGHT) && !(desk && name.equals(README))) {
-                    continue; // the other looks of the same screen are those in Chinese
-                }
-                page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-                String look = "%s-%s-%s-%s"
-                        .formatted(
-                                name,
-                                language,
-                                desk ? "desk" : "phone",
-                                scheme.name().toLowerCase(Locale.ROOT));
-                page.screenshot(new Page.ScreenshotOptions()
-                        .setPath(folder.resolve(look + ".png"))
-                        .setAnimations(ScreenshotAnimations.DISABLED));
-                axe(page, look, desk, scheme);
-            }
-        }
-        wide(page, name, language);
+        look(page, name + "-" + language + "-wide", WIDE);
+        look(page, name + "-" + language + "-phone", PHONE);
+        look(page, name + "-" + language + "-desk", DESK);
         page.setViewportSize(DESK, HEIGHT);
-        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
     }
 
-    /** One picture a language, Chinese in the light and English in the dark; the rules were asked on the desk. */
-    private void wide(Page page, String name, String language) {
-        ColorScheme scheme = language.equals("en") ? ColorScheme.DARK : ColorScheme.LIGHT;
-        String look = "%s-%s-wide-%s".formatted(name, language, scheme.name().toLowerCase(Locale.ROOT));
+    /** The wide screen has the desk's layout, and in the dark nothing but colours differs: no rule is asked twice. */
+    private void look(Page page, String name, int width) {
+        page.setViewportSize(width, HEIGHT);
+        sideways(page, name);
+        if (width == WIDE && !ALL_PICTURES) {
+            return;
+        }
+        page.setViewportSize(width, height(page));
+        light(page, ColorScheme.DARK);
+        if (ALL_PICTURES || width == PHONE) {
+            picture(page, name + "-dark");
+        }
+        if (width == DESK) {
+            Axe.brokenByColours(page).forEach(rule -> findings.add(name + "-dark: " + rule));
+        }
+        light(page, ColorScheme.LIGHT);
+        if (ALL_PICTURES || width == DESK) {
+            picture(page, name + "-light");
+        }
+        if (width != WIDE) {
+            Axe.broken(page).forEach(rule -> findings.add(name + "-light: " + rule));
+        }
+    }
+
+    /** Vaadin's parts fade from one colour to the other, and halfway they have no contrast. */
+    private static void light(Page page, ColorScheme scheme) {
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-        page.setViewportSize(WIDE, HEIGHT);
-        sideways(page, look);
-        page.setViewportSize(WIDE, height(page));
+        page.evaluate("""
+                () => {
+                  const roots = (root) => [root, ...[...root.querySelectorAll('*')]
+                    .flatMap(({ shadowRoot }) => shadowRoot ? roots(shadowRoot) : [])];
+                  const fading = () => roots(document).flatMap((root) => root.getAnimations())
+                    .filter((animation) => animation instanceof CSSTransition);
+                  for (let now = fading(); now.length > 0; now = fading()) now.forEach((fade) => fade.finish());
+                }""");
+    }
+
+    private void picture(Page page, String look) {
         page.screenshot(new Page.ScreenshotOptions()
                 .setPath(folder.resolve(look + ".png"))
                 .setAnimations(ScreenshotAnimations.DISABLED));
+    }
+
+    /** A key that has no text is shown in its place, and begins as some key does that has one. */
+    private static String beginningsOfKeys() {
+        return Stream.of("org.chancery.console.messages", "org.chancery.engine.messages")
+                .flatMap(bundle -> ResourceBundle.getBundle(bundle, Locale.ENGLISH).keySet().stream())
+                .map(key -> key.split("\\.")[0])
+                .distinct()
+                .collect(Collectors.joining("|"));
     }
 
     /** So tall that all of it is seen at once; the layout scrolls inside the window. */
@@ -118,15 +133,6 @@ final class Gallery {
                     ...[...document.querySelectorAll('.screen')].map((screen) => screen.offsetHeight + 60)))
                 """);
         return Math.clamp(((Number) tall).intValue(), HEIGHT, TALLEST);
-    }
-
-    /** Every rule once per width; in the dark nothing but colours differs, and they are those of the Chinese page. */
-    private void axe(Page page, String look, boolean desk, ColorScheme scheme) {
-        if (scheme == ColorScheme.DARK && (!desk || look.contains("-en-"))) {
-            return;
-        }
-        List<String> broken = scheme == ColorScheme.DARK ? Axe.brokenByColours(page) : Axe.broken(page);
-        broken.forEach(rule -> findings.add(look + ": " + rule));
     }
 
     private void sideways(Page page, String look) {

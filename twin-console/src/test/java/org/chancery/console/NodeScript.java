@@ -28,15 +28,25 @@ public final class NodeScript implements AutoCloseable {
     private final Process process;
 
     public NodeScript(String script, String... arguments) throws IOException, InterruptedException {
+        install();
+        said = FOLDER.resolve(script + ".log");
+        process = start(
+                said,
+                Stream.concat(Stream.of("node", script), Stream.of(arguments)).toList());
+    }
+
+    /** The text of a script that one of the packages brings, for a browser to run. */
+    static String packaged(String path) throws IOException, InterruptedException {
+        install();
+        return Files.readString(FOLDER.resolve("node_modules").resolve(path));
+    }
+
+    private static void install() throws IOException, InterruptedException {
         boolean there = installed();
         if (!there && System.getenv("CHANCERY_CI") != null) {
             throw new AssertionError("no Node 20.18 or newer, or npm ci failed: see " + FOLDER.resolve("setup.log"));
         }
         assumeTrue(there, "no Node 20.18 or newer, or no npm registry");
-        said = FOLDER.resolve(script + ".log");
-        process = start(
-                said,
-                Stream.concat(Stream.of("node", script), Stream.of(arguments)).toList());
     }
 
     private static boolean installed() throws IOException, InterruptedException {

@@ -33,7 +33,7 @@ class WorkshopIT {
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
 
     /** Its one step fails until it is given a number of copies. */
-    private static final String PRINT = """
+    static final String PRINT = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
               xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
               <process id="print" isExecutable="true">
@@ -47,7 +47,7 @@ class WorkshopIT {
               </process>
             </definitions>""";
 
-    private static final String APPLY = """
+    static final String APPLY = """
             {"id":"apply","components":[{"type":"textfield","key":"copies","properties":{"privacy":"public"}}]}""";
 
     @TempDir

@@ -1,6 +1,7 @@
 package org.chancery.console.access;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Nav;
@@ -138,7 +139,7 @@ public class LoginsView extends Screen implements BeforeEnterObserver {
                     person.isEmpty()
                             ? text(t("logins.nobody"))
                             : new Asked(person, asked.failures(), 0).link(names.computeIfAbsent(person, this::name)));
-            row.add(text(seen.node()));
+            row.add(new Code(seen.node()));
             rows.row(row.toArray(Component[]::new));
         }
         return rows;

@@ -134,7 +134,8 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         if (at == NOW) {
             papers.add(folders.panel(number, H2::new));
         } else {
-            past.scrollIntoView(); // the link to it stands far below
+            // the link to it stands far below
+            past.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
         }
     }
 

@@ -50,7 +50,7 @@ public class Diagram extends Component {
         });
         Map<String, Object> what = Map.of(
                 "xml",
-                xml,
+                LabelRoom.widened(xml),
                 "label",
                 label,
                 "names",

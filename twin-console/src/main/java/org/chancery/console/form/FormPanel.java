@@ -111,7 +111,7 @@ public class FormPanel extends Div {
                                 refusals.title(refusal, getLocale()),
                                 getTranslation("form.send-again"))
                         : refusals.notice(refusal, getLocale()));
-        above.scrollIntoView();
+        above.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
     }
 
     private CaseForm.Problem readable(EngineException.InvalidInput.Problem problem) {

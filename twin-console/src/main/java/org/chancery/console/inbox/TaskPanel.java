@@ -61,7 +61,7 @@ class TaskPanel extends Div {
 
     /** Where the case's papers stand below a long form, not beside it. */
     private NativeButton wayTo(Div beside) {
-        beside.getElement().setAttribute("tabindex", "-1");
+        beside.getElement().setAttribute("tabindex", "-1").setAttribute("data-key", "papers");
         NativeButton way = new NativeButton(
                 getTranslation("papers.beside"),
                 click -> beside.getElement().executeJs("this.focus({preventScroll: true}); this.scrollIntoView()"));

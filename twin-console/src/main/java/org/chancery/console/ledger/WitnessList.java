@@ -3,6 +3,7 @@ package org.chancery.console.ledger;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
@@ -56,7 +57,7 @@ class WitnessList extends Div {
                     .filter(statement -> statement.witness().startsWith(witness.name() + "/"))
                     .findFirst();
             rows.row(
-                    text(witness.name()),
+                    new Code(witness.name()),
                     text(witness.trouble()
                             .orElseGet(() -> String.valueOf(witness.head().size()))),
                     text(witness.at().map(at -> time.second(at, getLocale())).orElse("–")),

@@ -55,6 +55,7 @@ public class ConsoleLayout extends AppLayout {
     protected void onAttach(AttachEvent attached) {
         super.onAttach(attached);
         TypedInput.forgetOthers(attached.getUI());
+        attached.getUI().getPage().addJavaScript("context://console/focus.js");
     }
 
     /** First on the way of the Tab key, past what is the same on every screen. */

@@ -11,8 +11,8 @@ import com.vaadin.flow.component.html.Span;
 
 /**
  * The dialog that lists the shortcuts; {@code keys.js} carries them out. A screen takes part by marking an element
- * {@code data-key}: {@code claim} and {@code next} are pressed; {@code search}, {@code list}, {@code form} and
- * {@code filters} get the focus, or what is current or first in them does.
+ * {@code data-key}: {@code claim} and {@code next} are pressed; {@code search}, {@code list}, {@code form},
+ * {@code papers} and {@code filters} get the focus, or what is current or first in them does.
  */
 class KeyHelp extends Div {
 
@@ -60,6 +60,7 @@ class KeyHelp extends Div {
                 .fact(getTranslation("keys.claim"), key("Ctrl+Alt+C"))
                 .fact(getTranslation("keys.list"), key("Ctrl+Alt+L"))
                 .fact(getTranslation("keys.form"), key("Ctrl+Alt+F"))
+                .fact(getTranslation("keys.papers"), key("Ctrl+Alt+P"))
                 .fact(getTranslation("keys.filters"), key("Ctrl+Shift+F"))
                 .fact(getTranslation("keys.help"), key("?"))
                 .fact(getTranslation("keys.escape"), key("Esc"));
