@@ -1,0 +1,153 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
+import java.nio.file.Path;
+import java.util.List;
+import org.chancery.engine.Engine;
+import org.chancery.engine.Tasks;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A day at the registry by {@link Keys} alone: the page is only read, and the one file goes to a chooser that a key opened. */
+class KeyboardDayIT {
+
+    private static final String NOTE = "The lease is attached.";
+    private static final String NOTE_FIELD = "textarea[id*=c-registrarNote]";
+    private static final String GRANT = "input[type=radio][id*=c-registrarDecision] >> nth=0";
+
+    private Page page;
+    private Keys keys;
+
+    @Test
+    void aClerkAndHerSupervisorNeedNoMouse(@TempDir Path data) {
+        try (Office office = new Office(data)) {
+            List.of(FiledCase.COMPANY, "乌鲁木齐云杉软件有限公司", "乌鲁木齐红柳软件有限公司")
+                    .forEach(company -> FiledCase.file(office, company));
+            page = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
+            keys = new Keys(page);
+            page.onFileChooser(chooser -> {}); // listened for in good time: a key is faster than the asking
+            page.navigate("login");
+            logsIn("registrar");
+            takesTheNextTask();
+            draftsAndFindsTheDraftAgain();
+            attaches();
+            completes();
+            takesAnotherFromTheListAndGivesItBack();
+            logsOut();
+
+            logsIn("supervisor");
+            handsAllOver();
+            namesADeputy();
+
+            Tasks tasks = office.part(Engine.class).tasks();
+            String colleague = FiledCase.actor(office, "registrar2").personId();
+            assertThat(tasks.inbox(FiledCase.actor(office, "registrar2")))
+                    .hasSize(2)
+                    .allSatisfy(task -> assertThat(task.assignee()).contains(colleague));
+            assertThat(office.complaints).isEmpty();
+        }
+    }
+
+    private void logsIn(String name) {
+        assertThat(page.locator("input[name=username]")).isFocused();
+        page.keyboard().type(name);
+        page.keyboard().press("Tab");
+        page.keyboard().type(Office.PASSWORD);
+        page.keyboard().press("Enter");
+        arrives(".task-list");
+    }
+
+    private void arrives(String shown) {
+        page.locator(shown).waitFor();
+        page.waitForFunction("() => performance.getEntriesByType('resource').some(({ name }) => /keys.js/.test(name))");
+        keys.tabTo(".skip").enter(".skip", ".screen:focus");
+    }
+
+    private void takesTheNextTask() {
+        keys.enter("#inbox-next", "#inbox-why");
+        assertThat(page.locator("#inbox-why")).isFocused();
+        assertThat(page.locator(".task-subject")).hasText(FiledCase.COMPANY);
+    }
+
+    private void draftsAndFindsTheDraftAgain() {
+        page.locator(NOTE_FIELD).waitFor();
+        keys.press("Control+Alt+f").tabTo(NOTE_FIELD).type(NOTE);
+        keys.enter("chancery-draft button", "chancery-draft[data-state=saved]");
+        page.evaluate("sessionStorage.clear()"); // or the tab would remember what the server has not got
+        page.reload();
+        arrives(NOTE_FIELD);
+        assertThat(page.locator(NOTE_FIELD)).hasValue(NOTE);
+        assertThat(page.locator("chancery-draft")).containsText("is back");
+    }
+
+    private void attaches() {
+        keys.press("Control+Alt+p").tabTo("#document-file");
+        page.waitForFileChooser(() -> page.keyboard().press("Space"))
+                .setFiles(new FilePayload("lease.pdf", "application/pdf", "%PDF-1.7 lease".getBytes(US_ASCII)));
+        keys.tabTo("chancery-upload button");
+        Patiently.until(page, () -> page.keyboard().press("Enter"), page.locator(".documents .papers a"));
+    }
+
+    /** She forgets the decision first, and the summary of errors leads her to it. */
+    private void completes() {
+        sends();
+        assertThat(page.locator(".error-summary")).isFocused();
+        keys.seesTheFocus().tabTo(".error-summary .link").press("Enter");
+        assertThat(page.locator(GRANT)).isFocused();
+        keys.press("Space");
+        Patiently.until(page, this::sends, page.locator(".inbox-said .notice-done"));
+        keys.seesTheFocus();
+    }
+
+    private void sends() {
+        keys.press("Control+Alt+f").tabTo(".form-panel > .primary");
+        page.keyboard().press("Enter");
+    }
+
+    private void takesAnotherFromTheListAndGivesItBack() {
+        keys.press("Control+Alt+l").press("ArrowDown").press("Enter");
+        page.locator("[data-key=claim]").waitFor();
+        Patiently.until(page, () -> page.keyboard().press("Control+Alt+c"), page.locator(".form-panel"));
+        assertThat(page.locator(".task-panel :focus")).hasCount(1);
+        keys.enter(".holding .plain", "[data-key=claim]");
+        assertThat(page.locator(".task-panel :focus")).hasCount(1);
+    }
+
+    private void logsOut() {
+        page.keyboard().press("Alt+Shift+Digit2");
+        assertThat(page.locator("h1:text-is('Cases')")).isFocused();
+        page.reload();
+        page.locator(".rows").waitFor();
+        keys.tabTo("button:text-is('Sign out')");
+        page.keyboard().press("Enter");
+    }
+
+    private void handsAllOver() {
+        keys.press("Control+Shift+F").enter("#list-GROUPS", "#list-GROUPS[aria-current]");
+        keys.press("Control+Alt+l").reach("#pick-all", "Shift+Tab").press("Space");
+        assertThat(page.locator(".bulk-bar label")).hasText("2 of 2 selected");
+        keys.enter("#bulk-reassign", "#bulk-to").tabTo("#bulk-to").type("Li");
+        keys.enter("#bulk-go", "#bulk-result:has-text('2 done, 0 refused')");
+        page.keyboard().press("Escape");
+        assertThat(page.locator(".bulk-bar label")).hasText("Select all 2 that match");
+        assertThat(page.locator(".inbox :focus:not(:disabled)")).hasCount(1);
+        keys.seesTheFocus();
+    }
+
+    private void namesADeputy() {
+        page.keyboard().press("Alt+Shift+Digit2");
+        assertThat(page.locator("h1:text-is('Cases')")).isFocused();
+        keys.reach(".navigation a[href=substitutions]", "Shift+Tab").press("Enter");
+        assertThat(page.locator(".duties h1")).isFocused();
+        keys.tabTo("#cover-absent").type("Wang").tabTo("#cover-deputy").type("Li");
+        keys.tabTo("#cover-until");
+        keys.enter(".entry-form .primary", ".notice-done");
+        assertThat(page.locator("tbody tr")).containsText("Wang MinLi Ming");
+    }
+}
