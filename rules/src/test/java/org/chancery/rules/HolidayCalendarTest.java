@@ -31,7 +31,7 @@ class HolidayCalendarTest {
 
     @Test
     void whatCanBeCountedEndsWithItsLastYear() throws IOException {
-        assertThat(own().last()).isEqualTo(LocalDate.of(2027, 12, 31));
+        assertThat(own().last()).isEqualTo(LocalDate.of(2028, 12, 31));
         Files.writeString(folder.resolve("cn-2029.csv"), HEAD.replace("2027", "2029") + "2029-01-03,holiday,元旦\n");
         assertThat(own().last()).isEqualTo(LocalDate.of(2029, 12, 31));
     }
