@@ -130,6 +130,7 @@ public final class EngineNode implements Engine {
             if (standby) {
                 Rehearsal.of(settings, faces.models());
             }
+            faces.readAhead().begin();
             integrity = IntegrityDesk.open(
                     config, ledger, database, gate, keeper, desks.restorations(), faces.rounds()::soon);
         } catch (RuntimeException e) {
@@ -391,6 +392,7 @@ public final class EngineNode implements Engine {
 
     private void closeEngine() {
         faces.rounds().close();
+        faces.readAhead().close();
         engine.close();
     }
 }

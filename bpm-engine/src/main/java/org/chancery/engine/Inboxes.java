@@ -32,7 +32,7 @@ public interface Inboxes {
     List<Integer> counts(Actor actor, List<Filter> filters);
 
     /** The ids of all tasks that match: by them a screen tells what came and went. */
-    Set<String> ids(Actor actor, Filter filter);
+    TaskIds ids(Actor actor, Filter filter);
 
     /** Those of these tasks that are open and this person's to see, in no order. */
     List<Row> rows(Actor actor, Set<String> taskIds);

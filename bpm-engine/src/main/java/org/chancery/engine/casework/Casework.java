@@ -75,7 +75,8 @@ public final class Casework {
     private final CaseTerms terms;
 
     /** The faces over one engine. */
-    public record Faces(Desks desks, Rounds rounds, Runnable deployServices, DeployedModels models) {}
+    public record Faces(
+            Desks desks, Rounds rounds, ReadAhead readAhead, Runnable deployServices, DeployedModels models) {}
 
     /** Of an engine that has no other shard beside it. */
     public Casework(EngineConfig config, PersonKeys keys) {
@@ -193,6 +194,7 @@ public final class Casework {
                 terms.open(transactions, models.files()),
                 ledgers));
         config.recordKey().ifPresent(key -> rounds.add(new NodeKeyRecords(transactions, config.nodeId(), key)));
+        ReadAhead readAhead = new ReadAhead();
         Seals seals = new SealDesk(transactions, rights, ledger, opening, opinion, new PublicGround(keys));
         Erasures erasures =
                 new ErasureDesk(transactions, models, keys, config.clock(), carrying, new Certificates(ledger));
@@ -208,6 +210,7 @@ public final class Casework {
                         rights,
                         cases,
                         tasks,
+                        readAhead,
                         rounds)
                 .open();
         return new Faces(
@@ -226,6 +229,7 @@ public final class Casework {
                                 .map(members ->
                                         new NodeDesk(transactions, config.clock(), members.roster(), upgrades))),
                 new Rounds(rounds),
+                readAhead,
                 // new models may name work that nodes of the last release do not have
                 () -> upgrades.whenNewest(() -> deployServices(models, transactions)),
                 models);

@@ -8,7 +8,6 @@ import java.util.function.Function;
 import org.chancery.engine.Deadlines;
 import org.chancery.engine.Duties;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.Inboxes;
 import org.chancery.engine.Limits;
 import org.chancery.engine.Notices;
 import org.chancery.engine.Operations;
@@ -61,14 +60,16 @@ record WorkplaceDesks(
         CaseRights rights,
         CaseDesk cases,
         TaskDesk tasks,
+        ReadAhead readAhead,
         List<Runnable> rounds) {
 
     Workplace open() {
         rounds.add(new LateJurisdictions(transactions, models.files(), config.clock(), LateJurisdictions.AT_A_TIME));
+        InboxDesk inboxes = inboxes();
         return new Workplace(
-                        inboxes(),
+                        inboxes,
                         papers(),
-                        deadlines(),
+                        deadlines(inboxes),
                         duties(),
                         operations(),
                         statistics(),
@@ -78,10 +79,10 @@ record WorkplaceDesks(
                 .behind(PlainFailures::of);
     }
 
-    private Inboxes inboxes() {
+    private InboxDesk inboxes() {
         InboxDesk desk = new InboxDesk(
                 engine, transactions, ledger, keys, models.files(), tasks, duties(), rights, config.clock());
-        rounds.add(desk::prepare);
+        readAhead.add(desk::prepare);
         return desk;
     }
 
@@ -89,14 +90,15 @@ record WorkplaceDesks(
         return new PaperDesk(config, ledger, opening, keys, transactions, models, rights, tasks);
     }
 
-    private Deadlines deadlines() {
+    private Deadlines deadlines(InboxDesk inboxes) {
         Map<String, List<Limits>> limits = new HashMap<>();
         config.services().forEach(service -> limits.putAll(service.limits()));
         config.counting()
                 .map(days -> new OlderClocks(transactions, cases::publicTrail, limits, days, config.clock()))
                 .ifPresent(rounds::add);
         rounds.add(new Escalation(transactions, config.clock()));
-        return new DeadlineDesk(transactions, rights, models.files(), config.counting(), config.clock());
+        return new DeadlineDesk(
+                transactions, rights, models.files(), config.counting(), inboxes::ahead, config.clock());
     }
 
     private Duties duties() {

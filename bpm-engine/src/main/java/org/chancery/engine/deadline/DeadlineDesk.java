@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Counting;
 import org.chancery.engine.Deadlines;
@@ -23,12 +25,14 @@ import org.chancery.engine.rights.CaseRights;
  * The face of deadlines.
  *
  * @param counting empty if no service of this node starts clocks
+ * @param ahead by the id of a task and its department: how many come before it in the queue
  */
 public record DeadlineDesk(
         Transactions transactions,
         CaseRights rights,
         DeployedFiles files,
         Optional<Counting> counting,
+        ToIntBiFunction<String, String> ahead,
         InstantSource clock)
         implements Deadlines {
 
@@ -39,9 +43,11 @@ public record DeadlineDesk(
 
     @Override
     public Optional<Waiting> waiting(Actor actor, String caseNumber) {
-        return transactions.run(connection -> Optional.of(seen(connection, actor, caseNumber))
-                .filter(file -> file.endedAt().isEmpty())
-                .map(file -> new Waits(connection, files).of(actor, file)));
+        return transactions
+                .run(connection -> Optional.of(seen(connection, actor, caseNumber))
+                        .filter(file -> file.endedAt().isEmpty())
+                        .map(file -> new Waits(connection, files, ahead).of(actor, file)))
+                .map(Supplier::get);
     }
 
     @Override

@@ -9,8 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Deadlines;
 import org.chancery.engine.Deadlines.Waiting;
 import org.chancery.engine.Deadlines.Waiting.Reason;
 import org.chancery.engine.casefile.CaseFile;
@@ -19,7 +20,7 @@ import org.chancery.engine.model.DeployedFiles;
 import org.operaton.bpm.engine.impl.persistence.entity.SuspensionState;
 
 /** What a running case waits for, read from its tokens and the queue of the department. */
-record Waits(Connection connection, DeployedFiles files) {
+record Waits(Connection connection, DeployedFiles files, ToIntBiFunction<String, String> ahead) {
 
     /** Of executions only those of whole processes name their root. */
     private static final String OF_CASE = " join ACT_RU_EXECUTION e on e.ID_ = t.EXECUTION_ID_"
@@ -30,20 +31,21 @@ record Waits(Connection connection, DeployedFiles files) {
     private record Open(
             String id, Reason reason, String definitionId, String element, String group, Optional<Instant> due) {}
 
-    Waiting of(Actor reader, CaseFile file) {
+    /** To be got after the transaction: the queue is counted in memory, for which one may have to wait. */
+    Supplier<Waiting> of(Actor reader, CaseFile file) {
         List<Open> tasks = tasks(file);
         Open open = step("ACT_RU_INCIDENT", "ACTIVITY_ID_", Reason.STUCK, file)
                 .or(() -> tasks.stream().min(Comparator.comparing(Open::reason)))
                 .or(() -> step("ACT_RU_EXT_TASK", "ACT_ID_", Reason.SYSTEM, file))
                 .orElse(new Open("", Reason.SYSTEM, file.definitionId(), "", "", Optional.empty()));
         Reason reason = isSuspended(file) ? Reason.SUSPENDED : open.reason();
-        return new Waiting(
+        return () -> new Waiting(
                 reason,
                 open.definitionId(),
                 open.element(),
                 files.process(open.definitionId()).names().getOrDefault(open.element(), ""),
                 open.group(),
-                reason == Reason.QUEUE ? ahead(open) : 0,
+                reason == Reason.QUEUE ? ahead.applyAsInt(open.id(), open.group()) : 0,
                 tasks.size() - (tasks.contains(open) ? 1 : 0),
                 open.due(),
                 reader.personId().equals(file.applicant()));
@@ -96,25 +98,5 @@ record Waits(Connection connection, DeployedFiles files) {
                         file.rootId())
                 .stream()
                 .findFirst();
-    }
-
-    /** In the order of an inbox: by when it is due, then the oldest. What is suspended keeps nobody waiting. */
-    private int ahead(Open task) {
-        String older = "t.CREATE_TIME_ < own.CREATE_TIME_";
-        String before = task.due().isPresent()
-                ? "t.DUE_DATE_ < own.DUE_DATE_ or t.DUE_DATE_ = own.DUE_DATE_ and " + older
-                : "t.DUE_DATE_ is not null or " + older;
-        return Sql.ask(
-                        connection,
-                        "select t.ID_ from ACT_RU_TASK own, ACT_RU_IDENTITYLINK l, ACT_RU_TASK t where own.ID_ = ?"
-                                + " and l.GROUP_ID_ = ? and l.TYPE_ = 'candidate' and t.ID_ = l.TASK_ID_"
-                                + " and t.ASSIGNEE_ is null and t.SUSPENSION_STATE_ <> ? and (" + before + ")"
-                                + " fetch first ? rows only",
-                        row -> true,
-                        task.id(),
-                        task.group(),
-                        SUSPENDED,
-                        Deadlines.MOST)
-                .size();
     }
 }

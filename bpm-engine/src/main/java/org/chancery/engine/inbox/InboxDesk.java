@@ -2,20 +2,22 @@ package org.chancery.engine.inbox;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
+import org.chancery.engine.Deadlines;
 import org.chancery.engine.Duties;
 import org.chancery.engine.Inboxes;
+import org.chancery.engine.TaskIds;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.gate.Gate;
 import org.chancery.engine.gate.GatedDataSource;
-import org.chancery.engine.inbox.Piles.Pile;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.rights.CaseRights;
 import org.chancery.engine.task.Standing;
@@ -27,9 +29,6 @@ import org.operaton.bpm.engine.ProcessEngine;
 
 /** The face of inboxes, over the open tasks that this node keeps in memory. */
 public final class InboxDesk implements Inboxes {
-
-    /** Of a round; the others wait for it. */
-    private static final long PREPARING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Transactions transactions;
     private final InstantSource clock;
@@ -64,15 +63,36 @@ public final class InboxDesk implements Inboxes {
         this.filters = new SavedFilters(transactions, keys, clock);
     }
 
-    /** For the leader's rounds: reads ahead for a second at most, so that no clerk has to wait for it. */
-    public void prepare() {
-        long end = System.nanoTime() + PREPARING_NANOS;
-        BooleanSupplier inTime = () -> System.nanoTime() - end < 0;
-        open.prepare(inTime).stream()
-                .flatMap(pile -> pile.tasks().stream())
-                .filter(task -> task.marks == null)
-                .takeWhile(task -> inTime.getAsBoolean())
-                .forEach(marks::of);
+    /**
+     * Reads the open tasks and makes their marks, so that no clerk has to wait for it.
+     *
+     * @param wanted whether it may go on
+     */
+    public void prepare(BooleanSupplier wanted) {
+        open.prepare(wanted).stream().takeWhile(pile -> wanted.getAsBoolean()).forEach(marks::make);
+    }
+
+    /**
+     * How many tasks of a department that nobody holds come before this one in the published order; {@link
+     * Deadlines#MOST} at most. Not to be asked within a transaction.
+     */
+    public int ahead(String taskId, String group) {
+        long now = clock.millis();
+        Comparator<OpenTask> order = Comparator.comparing(task -> task.row(now, Optional.empty()), Sort.URGENCY.order());
+        return open.current(piles -> piles.of(Set.of(taskId))).stream()
+                .map(pile -> pile.tasks().getFirst())
+                .mapToInt(own -> (int) queue(group)
+                        .filter(other -> !other.isSurelyAfter(own, now) && order.compare(other, own) < 0)
+                        .limit(Deadlines.MOST)
+                        .count())
+                .sum();
+    }
+
+    private Stream<OpenTask> queue(String group) {
+        return open.current(Piles::all).stream()
+                .filter(pile -> pile.kind().duty().holder().isEmpty())
+                .filter(pile -> pile.kind().duty().groups().contains(group))
+                .flatMap(pile -> pile.tasks().stream());
     }
 
     @Override
@@ -86,7 +106,7 @@ public final class InboxDesk implements Inboxes {
     }
 
     @Override
-    public Set<String> ids(Actor actor, Filter filter) {
+    public TaskIds ids(Actor actor, Filter filter) {
         return sight(actor, Piles::all).ids(filter);
     }
 
@@ -109,7 +129,6 @@ public final class InboxDesk implements Inboxes {
 
     private Sight sight(Actor actor, Function<Piles, List<Pile>> part) {
         List<Pile> piles = open.current(part);
-        marks.makeAhead(piles);
         Instant now = clock.instant();
         Standing standing = transactions.run(connection -> Standing.of(connection, actor, now));
         return new Sight(new Reach(standing).of(piles), marks, now);

@@ -1,47 +1,126 @@
 package org.chancery.engine.inbox;
 
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.model.ProcessFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** What models and forms say about the inbox. An empty definition id, that of no case, has nothing. */
-record Layouts(DeployedFiles files) {
+/**
+ * What models and forms say about the inbox. An empty definition id, that of no case, has nothing. Nor has what cannot be
+ * read: its tasks are listed without columns and found by number and title, and keep no others from being listed.
+ * Thread-safe.
+ */
+final class Layouts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Layouts.class);
+
+    private record Service(List<FormField> columns, Optional<String> jurisdiction) {
+        static final Service PLAIN = new Service(List.of(), Optional.empty());
+    }
+
+    private record Step(String definitionId, String element) {}
+
+    private record Shown(List<String> texts, List<FormField> personal) {
+        static final Shown NOTHING = new Shown(List.of(), List.of());
+    }
+
+    private final DeployedFiles files;
+    private final Map<String, Service> services = new ConcurrentHashMap<>();
+    private final Map<Step, Shown> steps = new ConcurrentHashMap<>();
+
+    Layouts(DeployedFiles files) {
+        this.files = files;
+    }
+
+    /** Rows from which this was read may have been wrong. */
+    void forget() {
+        services.clear();
+        steps.clear();
+    }
 
     List<FormField> columns(String definitionId) {
-        if (definitionId.isEmpty()) {
-            return List.of();
-        }
-        ProcessFile process = files.process(definitionId);
-        return process.inboxColumns().stream()
-                .flatMap(key -> process.column(key, form -> Optional.of(files.form(definitionId, form))).stream())
-                .toList();
+        return service(definitionId).columns();
     }
 
     Optional<String> jurisdiction(String definitionId) {
-        return definitionId.isEmpty()
-                ? Optional.empty()
-                : files.process(definitionId).jurisdiction();
+        return service(definitionId).jurisdiction();
     }
 
     /**
-     * Keys of the public texts, or of the personal texts and lists, that a task's form shows. A search reads no others:
-     * it would tell whoever guesses a value what they may not see.
+     * Keys of the public texts that a task's form shows. A search reads no others: it would tell whoever guesses a value
+     * what they may not see.
      */
-    List<String> texts(Tasks.Task task, boolean personal) {
-        return fields(task, personal).map(FormField::key).toList();
+    List<String> texts(Tasks.Task task) {
+        return shown(task).texts();
     }
 
-    Stream<FormField> fields(Tasks.Task task, boolean personal) {
-        return Optional.ofNullable(
-                        files.process(task.definitionId()).taskForms().get(task.element()))
-                .stream()
-                .flatMap(form -> files.form(task.definitionId(), form).fields().stream())
-                .filter(field -> field.personal() == personal)
-                .filter(field ->
-                        field.kind() == FormField.Kind.TEXT || personal && field.kind() == FormField.Kind.LIST);
+    /** Likewise, its personal texts and lists. */
+    List<FormField> personal(Tasks.Task task) {
+        return shown(task).personal();
+    }
+
+    private Service service(String definitionId) {
+        return definitionId.isEmpty()
+                ? Service.PLAIN
+                : known(services, definitionId, () -> read(definitionId), Service.PLAIN);
+    }
+
+    private Service read(String definitionId) {
+        ProcessFile process = files.process(definitionId);
+        return new Service(
+                process.inboxColumns().stream()
+                        .flatMap(key ->
+                                process.column(key, form -> Optional.of(files.form(definitionId, form))).stream())
+                        .toList(),
+                process.jurisdiction());
+    }
+
+    private Shown shown(Tasks.Task task) {
+        Step step = new Step(task.definitionId(), task.element());
+        return known(steps, step, () -> read(step), Shown.NOTHING);
+    }
+
+    private Shown read(Step step) {
+        List<FormField> fields = Stream.ofNullable(
+                        files.process(step.definitionId()).taskForms().get(step.element()))
+                .flatMap(form -> files.form(step.definitionId(), form).fields().stream())
+                .toList();
+        return new Shown(
+                fields.stream()
+                        .filter(field -> !field.personal() && field.kind() == FormField.Kind.TEXT)
+                        .map(FormField::key)
+                        .toList(),
+                fields.stream()
+                        .filter(FormField::personal)
+                        .filter(field -> field.kind() == FormField.Kind.TEXT || field.kind() == FormField.Kind.LIST)
+                        .toList());
+    }
+
+    private static <K, V> V known(Map<K, V> known, K key, Supplier<V> read, V plain) {
+        V found = known.get(key);
+        if (found == null) {
+            try {
+                found = read.get();
+            } catch (RuntimeException e) {
+                if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(SQLException.class::isInstance)) {
+                    throw e; // the database is at fault, and may be back in a moment
+                }
+                LOG.warn("A model or form of {} cannot be read; inboxes list its tasks plainly", key, e);
+                found = plain;
+            }
+            known.put(key, found);
+        }
+        return found;
     }
 }

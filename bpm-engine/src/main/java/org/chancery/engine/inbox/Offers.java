@@ -22,9 +22,9 @@ record Offers(Layouts layouts) {
         Map<String, Step> steps = new TreeMap<>();
         Map<String, Place> places = new TreeMap<>();
         Map<String, String> services = new TreeMap<>();
-        for (Seen pile : piles) {
-            Kind kind = pile.kind();
-            Tasks.Task task = pile.tasks().getFirst().task;
+        for (Seen seen : piles) {
+            Kind kind = seen.pile().kind();
+            Tasks.Task task = seen.pile().tasks().getFirst().task;
             steps.putIfAbsent(
                     kind.service() + " " + kind.element(),
                     new Step(kind.service(), task.definitionId(), kind.element(), task.name()));

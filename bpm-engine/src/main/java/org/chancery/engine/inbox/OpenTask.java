@@ -74,6 +74,19 @@ final class OpenTask {
         return atRiskMillis <= nowMillis ? Urgency.AT_RISK : Urgency.IN_TIME;
     }
 
+    /** The last moment at which its urgency is surely what it is now. */
+    long steadyUntil(long nowMillis) {
+        return Math.min(
+                dueMillis >= nowMillis ? dueMillis : Long.MAX_VALUE,
+                atRiskMillis > nowMillis ? atRiskMillis - 1 : Long.MAX_VALUE);
+    }
+
+    /** In the published order, as far as its numbers tell: most tasks need not be made a row to be passed over. */
+    boolean isSurelyAfter(OpenTask other, long nowMillis) {
+        int order = urgency(nowMillis).compareTo(other.urgency(nowMillis));
+        return order != 0 ? order > 0 : dueMillis > other.dueMillis;
+    }
+
     Row row(long nowMillis, Optional<String> standsFor) {
         return new Row(task, urgency(nowMillis), due, values, standsFor);
     }

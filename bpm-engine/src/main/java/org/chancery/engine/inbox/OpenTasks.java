@@ -13,7 +13,6 @@ import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.gate.Gate;
 import org.chancery.engine.gate.HeldLeaves;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.inbox.Piles.Pile;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -72,22 +71,20 @@ final class OpenTasks {
     }
 
     /**
-     * Does in small steps what the next one who asks would have to wait for. Never waits for somebody who is at it: their
-     * first reading may take a minute.
+     * Does in small steps what the next one who asks would have to wait for.
      *
-     * @param inTime whether another step may be begun
+     * @param wanted whether another step may be begun
      * @return all tasks; none if it did not get through
      */
-    List<Pile> prepare(BooleanSupplier inTime) {
-        if (!following.tryLock()) {
-            return List.of();
-        }
+    List<Pile> prepare(BooleanSupplier wanted) {
+        following.lock();
         try {
-            boolean through = step();
-            while (!through && inTime.getAsBoolean()) {
-                through = step();
+            while (wanted.getAsBoolean()) {
+                if (step()) {
+                    return piles.all();
+                }
             }
-            return through ? piles.all() : List.of();
+            return List.of();
         } finally {
             following.unlock();
         }
@@ -113,6 +110,7 @@ final class OpenTasks {
         long behind = now.below() - seen.below();
         if (anew || gate.isEmpty() || behind < 0 || behind > FAR_BEHIND + 2L * piles.size()) {
             piles.clear();
+            reader.forget();
             readUpTo = Optional.of("");
             seen = now;
             return true;

@@ -3,38 +3,18 @@ package org.chancery.engine.inbox;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
 import org.chancery.engine.inbox.OpenTask.Kind;
 
-/** The open tasks in memory, those of a kind together. Thread-safe; what it hands out never changes. */
+/** The open tasks in memory, in piles of one kind each, none of them empty. Thread-safe; what it hands out never changes. */
 final class Piles {
 
-    /**
-     * Tasks of one kind; never none.
-     *
-     * @param applicants hash codes of their applicants' person ids, which are read far quicker than the tasks
-     */
-    record Pile(Kind kind, List<OpenTask> tasks, int[] applicants) {
-
-        Pile(Kind kind, List<OpenTask> tasks) {
-            this(
-                    kind,
-                    tasks,
-                    tasks.stream().mapToInt(open -> open.applicantHash).toArray());
-        }
-
-        /** False only if this person has filed none of their cases. */
-        boolean mayBeOf(String personId) {
-            int hash = personId.hashCode();
-            for (int applicant : applicants) {
-                if (applicant == hash) {
-                    return true;
-                }
-            }
-            return false;
-        }
-    }
+    /** In one pile. A task that changes has all of its pile worked out anew. */
+    private static final int MOST = 256;
 
     private static final class Heap {
         private final Kind kind;
@@ -53,7 +33,8 @@ final class Piles {
         }
     }
 
-    private final Map<Kind, Heap> byKind = new HashMap<>();
+    private final Set<Heap> heaps = new LinkedHashSet<>();
+    private final Map<Kind, SequencedSet<Heap>> withRoom = new HashMap<>();
     private final Map<String, Heap> byTask = new HashMap<>();
     private final Map<String, List<String>> byCase = new HashMap<>();
 
@@ -69,10 +50,7 @@ final class Piles {
             return;
         }
         String number = heap.tasks.remove(taskId).task.caseNumber();
-        heap.handedOut = null;
-        if (heap.tasks.isEmpty()) {
-            byKind.remove(heap.kind);
-        }
+        note(heap);
         List<String> others = byCase.get(number);
         others.remove(taskId);
         if (others.isEmpty()) {
@@ -81,16 +59,37 @@ final class Piles {
     }
 
     private void add(Kind kind, OpenTask open) {
-        Heap heap = byKind.computeIfAbsent(kind, Heap::new);
+        Heap heap = withRoom.containsKey(kind) ? withRoom.get(kind).getFirst() : new Heap(kind);
         heap.tasks.put(open.task.id(), open);
-        heap.handedOut = null;
+        note(heap);
         byTask.put(open.task.id(), heap);
         byCase.computeIfAbsent(open.task.caseNumber(), number -> new ArrayList<>(1))
                 .add(open.task.id());
     }
 
+    /** That it has changed. */
+    private void note(Heap heap) {
+        heap.handedOut = null;
+        SequencedSet<Heap> room = withRoom.computeIfAbsent(heap.kind, kind -> new LinkedHashSet<>());
+        int size = heap.tasks.size();
+        keep(heaps, heap, size > 0);
+        keep(room, heap, size > 0 && size < MOST);
+        if (room.isEmpty()) {
+            withRoom.remove(heap.kind);
+        }
+    }
+
+    private static void keep(Set<Heap> among, Heap heap, boolean kept) {
+        if (kept) {
+            among.add(heap);
+        } else {
+            among.remove(heap);
+        }
+    }
+
     synchronized void clear() {
-        List.of(byKind, byTask, byCase).forEach(Map::clear);
+        heaps.clear();
+        List.of(withRoom, byTask, byCase).forEach(Map::clear);
     }
 
     synchronized int size() {
@@ -98,7 +97,7 @@ final class Piles {
     }
 
     synchronized List<Pile> all() {
-        return byKind.values().stream().map(Heap::pile).toList();
+        return heaps.stream().map(Heap::pile).toList();
     }
 
     /** Those of these tasks that are open, each as a pile of its own. */

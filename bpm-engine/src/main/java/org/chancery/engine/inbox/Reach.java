@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.chancery.engine.casefile.Seat;
 import org.chancery.engine.inbox.OpenTask.Kind;
-import org.chancery.engine.inbox.Piles.Pile;
 import org.chancery.engine.inbox.Sight.Seen;
 import org.chancery.engine.task.Standing;
 
@@ -31,16 +30,16 @@ record Reach(Standing standing) {
                 continue;
             }
             if (persons.stream().noneMatch(pile::mayBeOf)) {
-                ofOthers.ifPresent(seat -> seen.add(seen(kind, pile.tasks(), seat)));
+                ofOthers.ifPresent(seat -> seen.add(seen(pile, seat)));
                 continue;
             }
             Map<Boolean, List<OpenTask>> apart = pile.tasks().stream().collect(Collectors.partitioningBy(concerns));
-            ofOthers.ifPresent(seat -> seen.add(seen(kind, apart.get(false), seat)));
+            ofOthers.ifPresent(seat -> seen.add(seen(new Pile(kind, apart.get(false)), seat)));
             for (OpenTask open : apart.get(true)) {
-                seat(kind, open.applicant).ifPresent(seat -> seen.add(seen(kind, List.of(open), seat)));
+                seat(kind, open.applicant).ifPresent(seat -> seen.add(seen(new Pile(kind, List.of(open)), seat)));
             }
         }
-        seen.removeIf(pile -> pile.tasks().isEmpty());
+        seen.removeIf(one -> one.pile().tasks().isEmpty());
         return seen;
     }
 
@@ -49,12 +48,12 @@ record Reach(Standing standing) {
                 .findFirst();
     }
 
-    private Seen seen(Kind kind, List<OpenTask> tasks, Seat seat) {
+    private Seen seen(Pile pile, Seat seat) {
+        Kind kind = pile.kind();
         Optional<String> whose = Optional.of(seat.personId());
         boolean mine = kind.duty().holder().equals(whose) || kind.duty().isHeldBy(standing.actor());
         return new Seen(
-                kind,
-                tasks,
+                pile,
                 mine,
                 whose.filter(person -> !person.equals(standing.actor().personId())));
     }

@@ -1,24 +1,26 @@
 package org.chancery.engine.inbox;
 
 import java.text.Normalizer;
+import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** What somebody typed or pasted, held against tasks. For one question, on one thread. */
-final class Search implements Predicate<OpenTask> {
+/** What somebody typed or pasted, held against tasks. */
+final class Search {
 
     /** Blanks, dashes, and the invisible marks that come along with what is copied. */
     private static final Pattern STRAY = Pattern.compile("[\\p{Z}\\p{Pd}\\p{Cc}\\p{Cf}]");
 
     private final String plain;
     private final String asId;
-    private final Predicate<OpenTask> person;
+    private final PersonMarks marks;
+    private final int mark;
 
     Search(String typed, PersonMarks marks) {
-        plain = plain(typed);
-        asId = typed.replaceAll("[\\p{Z}\\p{Cc}\\p{Cf}]", "");
-        person = plain.isEmpty() ? open -> false : marks.about(plain);
+        this.plain = plain(typed);
+        this.asId = typed.replaceAll("[\\p{Z}\\p{Cc}\\p{Cf}]", "");
+        this.marks = marks;
+        this.mark = marks.mark(plain);
     }
 
     static String plain(String text) {
@@ -27,11 +29,18 @@ final class Search implements Predicate<OpenTask> {
                 .toLowerCase(Locale.ROOT);
     }
 
-    @Override
-    public boolean test(OpenTask open) {
-        return plain.isEmpty()
-                || open.texts.contains(plain)
+    /** Those of these tasks that it finds. */
+    Pile in(Pile pile) {
+        if (plain.isEmpty()) {
+            return pile;
+        }
+        marks.make(pile);
+        return pile.maySay(plain) || pile.bears(mark) ? pile.where(this::finds) : new Pile(pile.kind(), List.of());
+    }
+
+    private boolean finds(OpenTask open) {
+        return open.texts.contains(plain)
                 || open.task.id().equalsIgnoreCase(asId)
-                || person.test(open);
+                || Pile.has(open.marks, mark) && marks.shows(open, plain);
     }
 }

@@ -26,7 +26,6 @@ import org.chancery.engine.form.FormField;
 import org.chancery.engine.identity.Duty;
 import org.chancery.engine.inbox.OpenTask.Kind;
 import org.chancery.engine.inbox.OpenTask.Times;
-import org.chancery.engine.inbox.Piles.Pile;
 
 /** Reads open tasks by their ids, each with what its case adds. Every row is reached by an index. */
 final class TaskReader {
@@ -60,6 +59,11 @@ final class TaskReader {
 
     TaskReader(Layouts layouts) {
         this.layouts = layouts;
+    }
+
+    /** Of models and forms. */
+    void forget() {
+        layouts.forget();
     }
 
     /** Those that are open, each as a pile of its own. */
@@ -123,7 +127,7 @@ final class TaskReader {
         Set<String> names = new HashSet<>();
         for (Found one : found) {
             scopes.addAll(List.of(one.instance(), one.root()));
-            names.addAll(layouts.texts(one.task(), false));
+            names.addAll(layouts.texts(one.task()));
             layouts.columns(one.caseDefinition()).forEach(column -> names.add(column.key()));
             layouts.jurisdiction(one.caseDefinition()).ifPresent(names::add);
         }
@@ -168,7 +172,7 @@ final class TaskReader {
         }
         String texts = Stream.concat(
                         Stream.of(task.caseNumber(), task.title()),
-                        layouts.texts(task, false).stream().map(ofTask::get).filter(Objects::nonNull))
+                        layouts.texts(task).stream().map(ofTask::get).filter(Objects::nonNull))
                 .map(Search::plain)
                 .distinct()
                 .collect(Collectors.joining("\n"));

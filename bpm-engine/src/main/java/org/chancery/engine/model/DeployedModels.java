@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Models;
+import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.identity.Acting;
 import org.operaton.bpm.engine.ProcessEngine;
@@ -165,9 +166,18 @@ public final class DeployedModels implements Models {
 
     @Override
     public Map<String, String> texts(String definitionId, String languageTag) {
-        ProcessDefinition definition = definition(definitionId);
-        String language = TEXT_FILES.getOrDefault(languageTag, "en");
-        return files.texts(definition.getDeploymentId(), definition.getKey() + "_" + language + ".properties");
+        String ending = "_" + TEXT_FILES.getOrDefault(languageTag, "en") + ".properties";
+        // The engine's own query parses the model: one that cannot be read would fail each list that names its step.
+        return transactions
+                .run(connection -> Sql.ask(
+                        connection,
+                        "select DEPLOYMENT_ID_, KEY_ from ACT_RE_PROCDEF where ID_ = ?",
+                        row -> Map.entry(row.getString(1), row.getString(2) + ending),
+                        definitionId))
+                .stream()
+                .map(file -> files.texts(file.getKey(), file.getValue()))
+                .findFirst()
+                .orElseThrow(() -> new EngineException.NotFound("definition", definitionId));
     }
 
     /** The newest version of a service in force. */

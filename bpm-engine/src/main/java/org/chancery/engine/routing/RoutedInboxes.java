@@ -5,12 +5,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Cases.Summary;
 import org.chancery.engine.Inboxes;
+import org.chancery.engine.TaskIds;
 
 /** The inboxes of all shards as one. Saved filters and options belong to no case, and lie in the main shard. */
 public record RoutedInboxes(RunningShards shards) implements Inboxes {
@@ -43,10 +43,8 @@ public record RoutedInboxes(RunningShards shards) implements Inboxes {
     }
 
     @Override
-    public Set<String> ids(Actor actor, Filter filter) {
-        return shards.isOne()
-                ? main().ids(actor, filter)
-                : all().flatMap(shard -> shard.ids(actor, filter).stream()).collect(Collectors.toSet());
+    public TaskIds ids(Actor actor, Filter filter) {
+        return all().map(shard -> shard.ids(actor, filter)).reduce(TaskIds.NONE, TaskIds::and);
     }
 
     @Override

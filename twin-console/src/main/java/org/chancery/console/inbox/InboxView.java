@@ -94,7 +94,7 @@ public class InboxView extends Screen implements BeforeEnterObserver {
         addClassNames("wide", "inbox");
         add(head(), new ShardsLeftOut(shards, live), said, both);
         addAttachListener(attached -> attached.getUI().getPage().addJavaScript("context://console/inbox.js"));
-        live.refresh(this, new Paced(this, this::refresh));
+        live.refresh(this, new Paced(live, this, this::refresh));
     }
 
     private static boolean isStaff() {

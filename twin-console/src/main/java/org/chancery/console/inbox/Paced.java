@@ -1,7 +1,7 @@
 package org.chancery.console.inbox;
 
 import com.vaadin.flow.component.Component;
-import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.chancery.console.shell.LiveChanges;
 
@@ -15,12 +15,14 @@ final class Paced implements Runnable {
     private static final int REST = 50;
     private static final long LONGEST_REST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private final LiveChanges live;
     private final Component screen;
     private final Runnable refresh;
     private long restsUntil = System.nanoTime();
     private boolean waiting;
 
-    Paced(Component screen, Runnable refresh) {
+    Paced(LiveChanges live, Component screen, Runnable refresh) {
+        this.live = live;
         this.screen = screen;
         this.refresh = refresh;
     }
@@ -34,9 +36,8 @@ final class Paced implements Runnable {
             restsUntil = ended + Math.min(REST * (ended - begun), LONGEST_REST_NANOS);
         } else if (!waiting) {
             waiting = true;
-            screen.getUI()
-                    .ifPresent(ui -> CompletableFuture.delayedExecutor(restsUntil - begun, TimeUnit.NANOSECONDS)
-                            .execute(ui.accessLater(this::rested, () -> {})));
+            Duration rest = Duration.ofNanos(restsUntil - begun);
+            screen.getUI().ifPresent(ui -> live.after(rest, ui.accessLater(this::rested, () -> {})));
         }
     }
 

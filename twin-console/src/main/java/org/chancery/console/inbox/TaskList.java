@@ -26,6 +26,7 @@ import org.chancery.engine.Inboxes.Column;
 import org.chancery.engine.Inboxes.Filter;
 import org.chancery.engine.Inboxes.Page;
 import org.chancery.engine.Inboxes.Row;
+import org.chancery.engine.TaskIds;
 
 /**
  * One page of tasks. Its rows move only when the person asks for it: what comes is counted above them, and what goes
@@ -60,8 +61,8 @@ class TaskList extends Div {
     private final NativeButton news = new NativeButton();
     private final Div body = new Div();
     private transient InboxAddress address = InboxAddress.PLAIN;
-    private transient Set<String> listed = Set.of();
-    private transient Set<String> matching = Set.of();
+    private transient TaskIds listed = TaskIds.NONE;
+    private transient TaskIds matching = TaskIds.NONE;
 
     TaskList(Inboxes inboxes, InboxWords words, TaskPanels panels, boolean staff, Listener listener) {
         this.inboxes = inboxes;
@@ -180,8 +181,8 @@ class TaskList extends Div {
             Optional<Row> open = Optional.ofNullable(now.get(row.taskId()));
             open.filter(found -> matching.contains(row.taskId())).ifPresentOrElse(row::show, () -> row.showGone(open));
         }
-        long come = matching.stream()
-                .filter(id -> !listed.contains(id) && !shown.contains(id))
+        long come = matching.since(listed).stream()
+                .filter(id -> !shown.contains(id))
                 .count();
         news.setText(come > 0 ? words.t("inbox.news", come) : words.t("inbox.news.gone"));
         news.setVisible(come > 0 || !matching.containsAll(shown));

@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.server.VaadinSessionState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +88,14 @@ public final class LiveChanges implements AutoCloseable {
                 screens.remove(screen);
             });
         });
+    }
+
+    /**
+     * Runs a refresh that was put off, on the thread of all others. The JVM's common pool will not do: on two processors it
+     * has one thread, without which Raft's followers take no entry.
+     */
+    public void after(Duration rest, Runnable refresh) {
+        clock.schedule(refresh, rest.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** A page whose person signed out, or whose server stops, is told nothing more. */

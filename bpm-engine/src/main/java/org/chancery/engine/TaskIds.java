@@ -1,0 +1,62 @@
+package org.chancery.engine;
+
+import java.util.AbstractSet;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The ids of all tasks of a list at one moment. It is made of parts that all who list them share until one of its tasks
+ * changes, so a list of 100,000 is neither copied nor compared id by id. Never changes.
+ */
+public final class TaskIds extends AbstractSet<String> {
+
+    public static final TaskIds NONE = new TaskIds(List.of());
+
+    private final List<Set<String>> parts;
+    private final int size;
+
+    /** @param parts which never change, and of which no two have an id in common */
+    public TaskIds(List<Set<String>> parts) {
+        this.parts = List.copyOf(parts);
+        this.size = parts.stream().mapToInt(Set::size).sum();
+    }
+
+    /** With those of another shard. */
+    public TaskIds and(TaskIds others) {
+        return new TaskIds(Stream.concat(parts.stream(), others.parts.stream()).toList());
+    }
+
+    /** Those that an earlier list did not have. */
+    public Set<String> since(TaskIds earlier) {
+        Set<String> come = new HashSet<>();
+        partsBeside(earlier).forEach(come::addAll);
+        earlier.partsBeside(this).forEach(part -> part.forEach(come::remove));
+        return come;
+    }
+
+    private Stream<Set<String>> partsBeside(TaskIds other) {
+        Set<Set<String>> shared = Collections.newSetFromMap(new IdentityHashMap<>());
+        shared.addAll(other.parts);
+        return parts.stream().filter(part -> !shared.contains(part));
+    }
+
+    @Override
+    public boolean contains(Object id) {
+        return parts.stream().anyMatch(part -> part.contains(id));
+    }
+
+    @Override
+    public Iterator<String> iterator() {
+        return parts.stream().flatMap(Set::stream).iterator();
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+}
