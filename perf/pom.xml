@@ -22,6 +22,49 @@
       <artifactId>bpm-engine</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <!-- Gatling's open parts: without gatling-charts-highcharts, which draws its reports -->
+      <groupId>io.gatling</groupId>
+      <artifactId>gatling-app</artifactId>
+      <version>3.15.1</version>
+      <exclusions>
+        <exclusion>
+          <!-- for checks of XML, which are not made; it is under the MPL, and would take the place of the JDK's XPath -->
+          <groupId>net.sf.saxon</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.xmlresolver</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.gatling</groupId>
+          <artifactId>gatling-jms-java</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.gatling</groupId>
+          <artifactId>gatling-jdbc-java</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.gatling</groupId>
+          <artifactId>gatling-redis-java</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- only to be built first: InboxBenchIT starts its jar -->
+      <groupId>org.chancery</groupId>
+      <artifactId>twin-console</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -32,7 +75,28 @@
         <configuration>
           <!-- the JVMs that fault runs start and kill share classes, which they can from jars only -->
           <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
+          <systemPropertyVariables>
+            <chancery.test.application>${project.basedir}/../twin-console/target/twin-console-${project.version}.jar</chancery.test.application>
+          </systemPropertyVariables>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- where Gatling's jars lie, for ./chancery bench inbox -->
+            <phase>package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>org.chancery</excludeGroupIds>
+              <outputFile>${project.build.directory}/class-path</outputFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -19,10 +19,10 @@ import org.chancery.perf.faults.VictimCluster;
  *
  * @param jar of the application
  */
-record WholeNode(Path jar, VictimCluster cluster) {
+public record WholeNode(Path jar, VictimCluster cluster) {
 
     /** System property that names the jar; {@code ./chancery bench} sets it. */
-    private static final String JAR = "chancery.bench.application";
+    public static final String JAR = "chancery.bench.application";
 
     /** Empty where no application was named. */
     static Optional<WholeNode> of(VictimCluster cluster) {

@@ -58,7 +58,7 @@ public final class Victims {
     }
 
     /** The victim needs no tests, and classes are shared from jars only: folders are left out if it lies in a jar. */
-    private static String classPath() {
+    public static String classPath() {
         String whole = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         String own = Victims.class
                 .getProtectionDomain()

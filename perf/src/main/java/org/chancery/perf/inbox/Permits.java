@@ -11,6 +11,12 @@ import org.chancery.engine.ServiceBundle;
 final class Permits {
 
     static final int DISTRICTS = 12;
+    static final int CLERKS = 20;
+
+    /** Serial number of the case of P01 that all ended ones are copies of, and its company. */
+    static final long ENDED = 0;
+
+    static final String ENDED_COMPANY = "乌鲁木齐云杉" + ENDED + "软件有限公司";
     static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
 
     private static final String BPMN = """
@@ -56,6 +62,16 @@ final class Permits {
                 "district", district(serial),
                 "address", "示范路" + serial % 997 + "号" + serial % 101 + "室",
                 "capital", serial * 104_729 % 9_000_000 + ".00");
+    }
+
+    /** User name and person id alike; counted from 0. */
+    static String clerk(int at) {
+        return "clerk-" + at;
+    }
+
+    /** Until it is due, from the filling on. */
+    static long hoursLeft(long serial) {
+        return serial * 37 % 241 - 24;
     }
 
     static String district(long serial) {

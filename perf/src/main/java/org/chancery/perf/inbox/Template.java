@@ -5,50 +5,72 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
 
 /** Rows of a case that the engine made, from which others are made under new ids. */
 final class Template {
 
-    /** The column that ties each table's rows to their case; a row stands after those that it refers to. */
+    /** What ties each table's rows to their case; a row stands after those that it refers to. */
     private static final List<Map.Entry<String, String>> TABLES = List.of(
-            Map.entry("CH_CASE", "ROOT_ID_"),
-            Map.entry("ACT_RU_EXECUTION", "PROC_INST_ID_"),
-            Map.entry("ACT_RU_TASK", "PROC_INST_ID_"),
-            Map.entry("ACT_RU_IDENTITYLINK", "(select t.PROC_INST_ID_ from ACT_RU_TASK t where t.ID_ = TASK_ID_)"),
-            Map.entry("ACT_RU_VARIABLE", "PROC_INST_ID_"),
-            Map.entry("ACT_HI_PROCINST", "PROC_INST_ID_"),
-            Map.entry("ACT_HI_TASKINST", "ROOT_PROC_INST_ID_"),
-            Map.entry("ACT_HI_IDENTITYLINK", "TYPE_ = 'candidate' and ROOT_PROC_INST_ID_"));
+            Map.entry("CH_CASE", "ROOT_ID_ = ?"),
+            Map.entry("CH_TERM", "ROOT_ID_ = ?"),
+            Map.entry("ACT_RU_EXECUTION", "PROC_INST_ID_ = ?"),
+            Map.entry("ACT_RU_TASK", "PROC_INST_ID_ = ?"),
+            Map.entry("ACT_RU_IDENTITYLINK", "TASK_ID_ in (select ID_ from ACT_RU_TASK where PROC_INST_ID_ = ?)"),
+            Map.entry("ACT_RU_VARIABLE", "PROC_INST_ID_ = ?"),
+            Map.entry("ACT_HI_PROCINST", "PROC_INST_ID_ = ?"),
+            Map.entry("ACT_HI_TASKINST", "ROOT_PROC_INST_ID_ = ?"),
+            Map.entry("ACT_HI_IDENTITYLINK", "TYPE_ = 'candidate' and ROOT_PROC_INST_ID_ = ?"));
 
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    private static final String SERIAL = "¤";
 
     /** @param cells by column, without those that are empty */
     record Row(String table, Map<String, Object> cells) {}
 
-    private final String number;
+    private final CaseFile file;
     private final List<Row> rows = new ArrayList<>();
 
+    /** Of each text that names the case, its applicant or one of its rows: the pieces between which a serial goes. */
+    private final Map<String, String[]> pieces = new HashMap<>();
+
     Template(Connection connection, String number) {
-        this.number = number;
-        String root = new CaseTable(connection).byNumber(number).orElseThrow().rootId();
+        file = new CaseTable(connection).byNumber(number).orElseThrow();
         for (Map.Entry<String, String> table : TABLES) {
             rows.addAll(Sql.ask(
                     connection,
-                    "select * from " + table.getKey() + " where " + table.getValue() + " = ?",
+                    "select * from " + table.getKey() + " where " + table.getValue(),
                     row -> new Row(table.getKey(), cells(row)),
-                    root));
+                    file.rootId()));
         }
+        Map<String, String> ids = new HashMap<>();
+        UnaryOperator<String> drawn = old -> "0" + SERIAL + "-%04x-4000-8000-%012x".formatted(tag(), ids.size());
+        rows.forEach(row -> row.cells().forEach((column, value) -> {
+            if (value instanceof String text && !column.contains("DEF")) {
+                String named = text.replace(number, number + "-" + SERIAL).replace(file.applicant(), person(SERIAL));
+                String open = column.equals("IDEMPOTENCY_KEY_")
+                        ? number + "-" + SERIAL
+                        : ID.matcher(named).replaceAll(id -> ids.computeIfAbsent(id.group(), drawn));
+                pieces.put(text, open.split(SERIAL, -1));
+            }
+        }));
+    }
+
+    private int tag() {
+        return file.number().hashCode() & 0xffff;
     }
 
     private static Map<String, Object> cells(ResultSet row) throws SQLException {
@@ -63,38 +85,70 @@ final class Template {
     }
 
     String number(long serial) {
-        return number + "-" + serial;
+        return file.number() + "-" + digits(serial);
     }
 
-    /** The rows of another case, to be changed at will. Ids of one case lie together, as the engine's do. */
+    String applicant(long serial) {
+        return person(digits(serial));
+    }
+
+    private String person(String digits) {
+        return "p-" + tag() + "-" + digits;
+    }
+
+    private static String digits(long serial) {
+        return Long.toString(10_000_000 + serial).substring(1);
+    }
+
+    /** The rows of another case, filed so many seconds later, to be changed at will. Ids grow, as the engine's do. */
     List<Row> copy(long serial) {
+        String digits = digits(serial);
+        long later = TimeUnit.SECONDS.toMillis(serial);
         List<Row> copies = new ArrayList<>();
-        Map<String, String> ids = new HashMap<>();
-        UnaryOperator<String> drawn = old -> new UUID((long) number.hashCode() << 32 | serial, ids.size()).toString();
         for (Row row : rows) {
             Map<String, Object> cells = new LinkedHashMap<>(row.cells());
-            cells.replaceAll((column, value) -> value instanceof String text && !column.contains("DEF")
-                    ? ID.matcher(text.replace(number, number(serial)))
-                            .replaceAll(id -> ids.computeIfAbsent(id.group(), drawn))
-                    : value);
-            cells.replace("IDEMPOTENCY_KEY_", number(serial));
+            cells.replaceAll((column, value) -> switch (value) {
+                case String text when !column.contains("DEF") -> String.join(digits, pieces.get(text));
+                case Timestamp time -> new Timestamp(time.getTime() + later);
+                case Long millis when column.endsWith("_AT_") -> millis + later;
+                default -> value;
+            });
             copies.add(new Row(row.table(), cells));
         }
         return copies;
     }
 
-    static void insert(Connection connection, Row row) {
-        String marks = String.join(", ", Collections.nCopies(row.cells().size(), "?"));
-        String sql = "insert into %s (%s) values (%s)"
-                .formatted(row.table(), String.join(", ", row.cells().keySet()), marks);
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            int place = 1;
-            for (Object value : row.cells().values()) {
-                insert.setObject(place++, value);
+    /** In their order. */
+    static void insert(Connection connection, List<Row> rows) {
+        Map<Shape, PreparedStatement> inserts = new HashMap<>();
+        try {
+            try {
+                for (Row row : rows) {
+                    Shape shape = new Shape(row.table(), List.copyOf(row.cells().keySet()));
+                    if (!inserts.containsKey(shape)) {
+                        inserts.put(shape, connection.prepareStatement(shape.insert()));
+                    }
+                    PreparedStatement insert = inserts.get(shape);
+                    int place = 1;
+                    for (Object value : row.cells().values()) {
+                        insert.setObject(place++, value);
+                    }
+                    insert.executeUpdate();
+                }
+            } finally {
+                for (PreparedStatement insert : inserts.values()) {
+                    insert.close();
+                }
             }
-            insert.executeUpdate();
         } catch (SQLException e) {
             throw Sql.refusal(e);
+        }
+    }
+
+    private record Shape(String table, List<String> columns) {
+        String insert() {
+            String marks = String.join(", ", Collections.nCopies(columns.size(), "?"));
+            return "insert into %s (%s) values (%s)".formatted(table, String.join(", ", columns), marks);
         }
     }
 }

@@ -1,0 +1,122 @@
+package org.chancery.perf.inbox;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.chancery.perf.faults.VictimCluster;
+
+/** The application on a data folder, in a process of its own. What it says stands in a file beside the folder. */
+final class RunningConsole implements AutoCloseable {
+
+    static final int HEAP_MEGABYTES = 2_048;
+
+    /** A new version of the schema makes its indexes first. */
+    private static final Duration PATIENCE = Duration.ofMinutes(20);
+
+    private static final Pattern USED = Pattern.compile("used (\\d+)K");
+    private static final Pattern RESIDENT = Pattern.compile("VmHWM:\\s+(\\d+) kB");
+
+    private final int port = VictimCluster.freePort();
+    private final Path output;
+    private final Process process;
+
+    /** @param settings of its JVM */
+    RunningConsole(Path jar, Path data, List<String> settings) throws IOException {
+        output = data.resolveSibling("application.output");
+        List<String> command = new ArrayList<>(List.of(tool("java"), "--enable-native-access=ALL-UNNAMED"));
+        command.addAll(settings);
+        command.addAll(List.of(
+                "-Xmx" + HEAP_MEGABYTES + "m",
+                "-jar",
+                jar.toString(),
+                "--server.port=" + port,
+                "--chancery.data=" + data,
+                "--chancery.origin=" + FilledFolder.ORIGIN,
+                "--spring.profiles.active=demo"));
+        process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+    }
+
+    static String tool(String name) {
+        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    }
+
+    String address() {
+        return "http://127.0.0.1:" + port;
+    }
+
+    /** Until it tells a proxy to send people. */
+    void awaitReady() throws IOException, InterruptedException {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            while (!isReady(http)) {
+                if (!process.isAlive() || System.nanoTime() - end > 0) {
+                    throw new IOException("the application did not start:\n" + Files.readString(output));
+                }
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
+        }
+    }
+
+    private boolean isReady(HttpClient http) throws InterruptedException {
+        HttpRequest readiness = HttpRequest.newBuilder(URI.create(address() + "/actuator/health/readiness"))
+                .timeout(PATIENCE)
+                .build();
+        try {
+            return http.send(readiness, HttpResponse.BodyHandlers.discarding()).statusCode()
+                    == HttpURLConnection.HTTP_OK;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    /** What is left of its heap after a full collection. */
+    long heapMegabytes() throws IOException {
+        ask("GC.run");
+        return USED.matcher(ask("GC.heap_info").split("Metaspace")[0])
+                        .results()
+                        .mapToLong(part -> Long.parseLong(part.group(1)))
+                        .sum()
+                >> 10;
+    }
+
+    /** The most that the process ever had; only Linux tells. */
+    Optional<Long> residentMegabytes() throws IOException {
+        Path status = Path.of("/proc", String.valueOf(process.pid()), "status");
+        Matcher most = RESIDENT.matcher(Files.exists(status) ? Files.readString(status) : "");
+        return most.find() ? Optional.of(Long.parseLong(most.group(1)) >> 10) : Optional.empty();
+    }
+
+    Duration processorTime() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
+    private String ask(String order) throws IOException {
+        Process asked = new ProcessBuilder(tool("jcmd"), String.valueOf(process.pid()), order)
+                .redirectErrorStream(true)
+                .start();
+        return new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    /** In peace, so that the next run finds its database whole. */
+    @Override
+    public void close() {
+        process.destroy();
+        process.onExit().completeOnTimeout(process, 2, TimeUnit.MINUTES).join().destroyForcibly();
+    }
+}

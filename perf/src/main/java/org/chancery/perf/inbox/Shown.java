@@ -1,0 +1,81 @@
+package org.chancery.perf.inbox;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What an answer of the console has a browser draw: Vaadin's changes to the nodes of a page (UIDL). */
+final class Shown {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Map<Integer, Map<String, String>> values = new HashMap<>();
+    private final Map<Integer, List<Integer>> children = new HashMap<>();
+    private final JsonNode answer;
+
+    /** @throws IllegalStateException if it is no such answer */
+    Shown(String body) {
+        try {
+            JsonNode read = JSON.readTree(body.substring(body.startsWith("for(;;);") ? "for(;;);".length() : 0));
+            answer = read.isArray() ? read.path(0) : read;
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("the console did not answer a page", e);
+        }
+        for (JsonNode change : answer.path("changes")) {
+            int node = change.path("node").asInt();
+            values.computeIfAbsent(node, any -> new HashMap<>())
+                    .put(change.path("key").asText(), change.path("value").asText());
+            change.path("addNodes")
+                    .forEach(child -> children.computeIfAbsent(node, any -> new ArrayList<>())
+                            .add(child.asInt()));
+        }
+    }
+
+    /** Which the next request has to repeat. */
+    int number(String name) {
+        return answer.path(name).asInt();
+    }
+
+    /** The nodes whose tag, attribute or property of this name begins so. */
+    List<Integer> all(String name, String beginning) {
+        return values.keySet().stream()
+                .filter(node -> values.get(node).getOrDefault(name, "").startsWith(beginning))
+                .toList();
+    }
+
+    /** @throws IllegalStateException if there is none */
+    int node(String name, String value) {
+        return all(name, value).stream()
+                .filter(node -> values.get(node).get(name).equals(value))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the page has nothing with the " + name + " " + value));
+    }
+
+    /** With that of all nodes below it. */
+    private String text(int node) {
+        Optional<String> own = Optional.ofNullable(values.get(node)).map(all -> all.get("text"));
+        return Stream.concat(own.stream(), children.getOrDefault(node, List.of()).stream().map(this::text))
+                .collect(Collectors.joining(" "));
+    }
+
+    /** The number on the link to a list. */
+    int count(int link) {
+        String digits = text(children.get(link).getLast()).replaceAll("\\D", "");
+        if (digits.isEmpty()) {
+            throw new IllegalStateException("the link " + values.get(link).get("id") + " has no count");
+        }
+        return Integer.parseInt(digits);
+    }
+
+    /** The text of each row. */
+    List<String> rows() {
+        return all("id", "task-").stream().map(this::text).toList();
+    }
+}

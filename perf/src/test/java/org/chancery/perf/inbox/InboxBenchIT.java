@@ -1,0 +1,30 @@
+package org.chancery.perf.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The whole bench at a tiny size: no time is judged, every answer is. */
+class InboxBenchIT {
+
+    @Test
+    void clerksListAndCompleteWhatWasWrittenInBulk(@TempDir Path folder) throws Exception {
+        Path application = Path.of(System.getProperty("chancery.test.application"));
+        List<String> said = new ArrayList<>();
+
+        new InboxBench(application, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), folder)
+                .measure(300, 70, 1, said::add);
+
+        // One more is open: the case of which the others are copies.
+        assertThat(said).contains("Listed: 301 at first, 281 at last; 20 completed");
+        assertThat(Listing.OTHERS)
+                .allSatisfy(list ->
+                        assertThat(said).anyMatch(line -> line.matches(Pattern.quote(list.name()) + " +[1-9].*")));
+        assertThat(said.getLast()).containsPattern("heap after a full collection [1-9]");
+    }
+}
