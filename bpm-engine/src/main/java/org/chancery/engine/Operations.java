@@ -7,8 +7,9 @@ import java.util.Optional;
 
 /**
  * Mending running cases: incidents, variables, tokens, versions (ADR 0035). For process operators and administrators;
- * anybody else gets {@link EngineException.NotPermitted}, and so does whoever would change a case of their own. Each act
- * is a named transition with role and ground. None takes a step from the person who has to do it. Thread-safe.
+ * auditors read batches, and order those that {@linkplain Act#records record deviations}. Anybody else gets {@link
+ * EngineException.NotPermitted}, and so does whoever would change a case of their own. Each act is a named transition
+ * with role and ground. None takes a step from the person who has to do it. Thread-safe.
  */
 public interface Operations {
 
@@ -178,11 +179,11 @@ public interface Operations {
     enum Lock {
         RESERVED,
         PERSONAL,
-        /** An official enters it, or has completed a task that showed it; or forms show it and none takes it in. */
+        /** An official enters it, or has completed a task that showed it; or no form takes it in: the office computes it. */
         DECIDED,
         /** A condition, a decision, a timer or an assignment reads it. */
         STEERS,
-        /** A list, or a variable without a value of which no form tells the type. */
+        /** A list. */
         UNTYPED
     }
 
@@ -196,7 +197,7 @@ public interface Operations {
     /** @param versions newest first */
     record Service(String key, boolean suspended, List<Version> versions) {}
 
-    /** @param open cases that run under it, the suspended ones among them */
+    /** @param open cases that run under it or have called it, the suspended ones among them */
     record Version(int number, String definitionId, long open, long suspended) {}
 
     /**
@@ -214,13 +215,22 @@ public interface Operations {
         RETRY,
         MIGRATE,
         SUSPEND,
-        RESUME
+        RESUME,
+        /** {@link Seals#propose} for the deviation that a migration has left, with the name of the order's ground. */
+        PROPOSE,
+        /** {@link Seals#confirm} of that, if it is the ground of this order too. */
+        CONFIRM;
+
+        /** Whether it is a step of recording deviations: auditors and administrators order and steer those. */
+        public boolean records() {
+            return this == PROPOSE || this == CONFIRM;
+        }
     }
 
     /**
      * What is asked of many at once; made by one of its factories.
      *
-     * @param subject id of a cause, or key of a service
+     * @param subject id of a cause or of a migration's batch, or key of a process
      * @param renamed element of the old version to the one that takes its place
      */
     record Request(Act act, String subject, int from, int to, Map<String, String> renamed) {
@@ -239,6 +249,18 @@ public interface Operations {
 
         public static Request suspension(String service, int version, boolean suspended) {
             return new Request(suspended ? Act.SUSPEND : Act.RESUME, service, version, 0, Map.of());
+        }
+
+        /** Reaches what this migration has done, but for the cases that a {@link #confirmation} has reached. */
+        public static Request proposal(Batch migration) {
+            Request done = migration.request();
+            return new Request(Act.PROPOSE, migration.id(), done.from(), done.to(), done.renamed());
+        }
+
+        /** Reaches those of them for which a ground was given. */
+        public static Request confirmation(Batch proposal) {
+            Request given = proposal.request();
+            return new Request(Act.CONFIRM, given.subject(), given.from(), given.to(), given.renamed());
         }
     }
 

@@ -7,6 +7,8 @@ import static org.chancery.engine.Mending.OPERATOR;
 import static org.chancery.engine.casework.Workbench.ADMIN;
 import static org.chancery.engine.casework.Workbench.AMR_LI;
 import static org.chancery.engine.casework.Workbench.AMR_WANG;
+import static org.chancery.engine.casework.Workbench.ANALYST;
+import static org.chancery.engine.casework.Workbench.AUDITOR;
 import static org.chancery.engine.casework.Workbench.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
@@ -42,6 +44,21 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangesByHandTest {
 
     private static final Ground WHY = Ground.DEPARTMENT_ASKED;
+
+    /** Calls two letters at once. */
+    private static final String POST = """
+            <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
+              <process id="post" name="Post" isExecutable="true">
+                <startEvent id="applied" camunda:formRef="apply" camunda:formRefBinding="deployment"/>
+                <sequenceFlow id="f1" sourceRef="applied" targetRef="letters"/>
+                <callActivity id="letters" calledElement="letter">
+                  <multiInstanceLoopCharacteristics><loopCardinality>2</loopCardinality>
+                  </multiInstanceLoopCharacteristics></callActivity>
+                <sequenceFlow id="f2" sourceRef="letters" targetRef="done"/>
+                <endEvent id="done"/>
+              </process>
+            </definitions>""";
 
     private Mending office;
     private Operations operations;
@@ -116,6 +133,7 @@ class ChangesByHandTest {
                         tuple("capital", "7654", Lock.DECIDED),
                         tuple("caseNumber", "", Lock.RESERVED),
                         tuple("organisation", "", Lock.RESERVED),
+                        tuple("postage", "2", Lock.DECIDED),
                         tuple("staff", "3", Lock.STEERS),
                         tuple("verdict", "yes", Lock.DECIDED));
         variables.stream()
@@ -244,6 +262,104 @@ class ChangesByHandTest {
         assertThat(office.tokens(reviewed.getLast())).containsExactly("transfer");
         assertThat(office.tokens(unsent)).containsExactly("review");
         assertThat(office.remarks()).hasSize(3).allMatch(words -> words.contains("went over by hand"));
+    }
+
+    @Test
+    void twoPersonsRecordWhatAMigrationLeftInAllItsCasesAndNothingElse() throws InterruptedException {
+        String plain = office.sent();
+        String restarted = office.sent();
+        operations.restart(OPERATOR, restarted, List.of("review"), WHY);
+        office.deploy(BPMN.replace("Letter", "Newer letter"));
+        office.finished(office.order(operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of()))));
+        office.deploy(BPMN.replace("Letter", "Newest letter"));
+        DryRun moved = operations.dryRun(ADMIN, Request.migration("letter", 2, 3, Map.of()));
+        Batch migration = office.finished(office.order(ADMIN, moved, WHY));
+
+        Request proposal = Request.proposal(migration);
+        DryRun all = operations.dryRun(AUDITOR, proposal);
+        assertThat(all.items()).extracting(Operations.Item::id).containsExactlyInAnyOrder(plain, restarted);
+        office.refuses("deviation.not-authorised", () -> office.order(OPERATOR, all, WHY));
+        office.refuses("operation.role", () -> office.order(AUDITOR, moved, WHY));
+        office.refuses("operation.role", () -> operations.steer(AUDITOR, migration.id(), Steering.REPEAT, WHY));
+        String given = office.order(AUDITOR, all, WHY);
+        office.finished(given);
+        assertThat(operations.failures(AUDITOR, given))
+                .as("no judge has read the migration yet")
+                .extracting(Failure::code)
+                .containsExactly("operation.not-found-yet", "operation.not-found-yet");
+        assertThat(office.remarks()).hasSize(5);
+        office.refuses("deviation.not-authorised", () -> operations.steer(OPERATOR, given, Steering.REPEAT, WHY));
+        operations.steer(AUDITOR, given, Steering.REPEAT, WHY);
+        assertThat(office.finished(given).done()).isEqualTo(2);
+        assertThat(unrecorded(plain)).as("one person records nothing").containsExactly("migrated", "migrated");
+
+        Actor second = Workbench.person("p-admin-2", "it", Actor.Role.ADMINISTRATOR);
+        DryRun confirmation = operations.dryRun(second, Request.confirmation(office.batch(given)));
+        office.refuses("deviation.same-person", () -> office.order(AUDITOR, confirmation, WHY));
+        office.refuses("deviation.own-act", () -> office.order(ADMIN, confirmation, WHY));
+        office.refuses("operation.no-ground", () -> office.order(second, confirmation, Ground.LAW_CHANGED));
+        assertThat(office.finished(office.order(second, confirmation, WHY)).done())
+                .isEqualTo(2);
+
+        assertThat(unrecorded(plain)).as("the earlier migration").containsExactly("migrated");
+        assertThat(unrecorded(restarted)).containsExactly("modified", "migrated");
+        assertThat(office.engine.seals().of(AUDITOR, plain).remarks().getLast()).satisfies(recorded -> {
+            assertThat(recorded.proposals().getFirst().by().id()).isEqualTo(AUDITOR.personId());
+            assertThat(recorded.recorded().orElseThrow().by().id()).isEqualTo(second.personId());
+        });
+        assertThat(operations.dryRun(AUDITOR, proposal).items()).isEmpty();
+        assertThat(office.remarks()).hasSize(5);
+    }
+
+    /** Once the judge has read all. */
+    private List<String> unrecorded(String number) {
+        office.remarks();
+        return office.engine.seals().of(AUDITOR, number).remarks().stream()
+                .filter(remark -> remark.recorded().isEmpty())
+                .map(remark -> remark.place().code())
+                .toList();
+    }
+
+    @Test
+    void theProcessesThatACaseHasCalledGoOverTogetherAndItsOwnStays() throws InterruptedException {
+        office.engine.models().deploy(ANALYST, "post", Mending.files(POST));
+        String number = office.file("post");
+        office.runJobs();
+        office.deploy(BPMN.replace("\"review\"", "\"examine\""));
+        assertThat(operations.services(OPERATOR).getFirst().versions())
+                .extracting(Operations.Version::number, Operations.Version::open)
+                .containsExactly(tuple(2, 0L), tuple(1, 1L));
+        Request bare = Request.migration("letter", 1, 2, Map.of());
+        assertThat(operations.mappings(OPERATOR, bare))
+                .extracting(Mapping::element, Mapping::cases)
+                .containsExactly(tuple("review", 1L));
+        office.refuses("operation.unmapped", () -> operations.dryRun(OPERATOR, bare));
+
+        DryRun shown = operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of("review", "examine")));
+        Batch migration = office.finished(office.order(shown));
+        assertThat(migration).extracting(Batch::total, Batch::done).containsExactly(1L, 1L);
+        assertThat(office.engine.tasks().inbox(AMR_LI, number))
+                .extracting(task -> task.element())
+                .containsExactly("examine", "examine");
+        assertThat(operations.course(OPERATOR, number).definitionId()).startsWith("post:1");
+        assertThat(office.steps(number, "version-changed").getFirst().details()).containsEntry("called", "letter");
+        office.complete(AMR_LI, number);
+        assertThat(office.remarks()).hasSize(2).allMatch(words -> words.contains("went over by hand"));
+
+        office.record(migration);
+        assertThat(unrecorded(number)).isEmpty();
+    }
+
+    @Test
+    void whoMigratesACaseToFourEyesIsNeitherPair() throws InterruptedException {
+        Actor both = new Actor(
+                AMR_LI.personId(), "amr", Set.of(Actor.Role.CLERK, Actor.Role.PROCESS_OPERATOR), AMR_LI.groups());
+        office.deploy(BPMN.replace("separateFrom", "after"));
+        String number = office.sent();
+        String task = office.engine.tasks().inbox(both, number).getFirst().id();
+        office.deploy(BPMN);
+        office.finished(office.order(both, operations.dryRun(both, Request.migration("letter", 2, 3, Map.of())), WHY));
+        office.refuses("task.four-eyes", () -> office.engine.tasks().complete(both, task, Map.of("verdict", "yes")));
     }
 
     @Test

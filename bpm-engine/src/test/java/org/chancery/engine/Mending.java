@@ -2,7 +2,9 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.chancery.engine.casework.Workbench.ADMIN;
 import static org.chancery.engine.casework.Workbench.ANALYST;
+import static org.chancery.engine.casework.Workbench.AUDITOR;
 import static org.chancery.engine.casework.Workbench.FOUNDER;
 
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.Operations.Batch;
 import org.chancery.engine.Operations.DryRun;
 import org.chancery.engine.Operations.Ground;
+import org.chancery.engine.Operations.Request;
 import org.chancery.engine.Operations.State;
 import org.chancery.engine.casework.Workbench;
 import org.chancery.ledger.Judge;
@@ -69,6 +72,12 @@ final class Mending implements AutoCloseable {
     final LicenceNode node;
     Engine engine;
 
+    /** Held, since the engine asks it for the seal of a case as long as somebody has it. */
+    private Judge judge;
+
+    private long judged;
+    private final List<String> remarks = new ArrayList<>();
+
     Mending(Path folder) {
         node = new LicenceNode(folder);
         start();
@@ -80,10 +89,11 @@ final class Mending implements AutoCloseable {
                 throw new IllegalStateException(
                         "no letter for " + context.personal("citizen").orElse(""));
             }
+            context.set("postage", 2);
         }));
     }
 
-    private static Map<String, byte[]> files(String bpmn) {
+    static Map<String, byte[]> files(String bpmn) {
         return Workbench.files("letter.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
@@ -93,6 +103,9 @@ final class Mending implements AutoCloseable {
                 new EngineConfig("engine-1", node.where(), Clock.systemUTC(), List.of(bundle(broken)), Map.of(), false),
                 node.ledger,
                 node.keys);
+        judge = engine.judge();
+        judged = 0;
+        remarks.clear();
     }
 
     Operations operations() {
@@ -104,10 +117,14 @@ final class Mending implements AutoCloseable {
     }
 
     String file() {
+        return file("letter");
+    }
+
+    String file(String service) {
         return engine.cases()
                 .start(
                         FOUNDER,
-                        "letter",
+                        service,
                         Map.of("company", "天山乳业", "citizen", "Aygul Tursun", "capital", 5, "staff", 3),
                         UUID.randomUUID().toString());
     }
@@ -149,8 +166,12 @@ final class Mending implements AutoCloseable {
     }
 
     String order(DryRun shown) {
+        return order(OPERATOR, shown, Ground.FAULT_MENDED);
+    }
+
+    String order(Actor who, DryRun shown, Ground ground) {
         String id = UUID.randomUUID().toString();
-        operations().order(OPERATOR, id, shown, Ground.FAULT_MENDED);
+        operations().order(who, id, shown, ground);
         return id;
     }
 
@@ -167,12 +188,21 @@ final class Mending implements AutoCloseable {
         return batch(id);
     }
 
+    /** An auditor and an administrator record the deviations that it has left, with one order each. */
+    void record(Batch migration) throws InterruptedException {
+        remarks();
+        Batch given = finished(
+                order(AUDITOR, operations().dryRun(AUDITOR, Request.proposal(migration)), Ground.MODEL_CORRECTED));
+        remarks();
+        finished(order(ADMIN, operations().dryRun(ADMIN, Request.confirmation(given)), given.ground()));
+        remarks();
+    }
+
     /** All that a witness would remark on the whole ledger. */
     List<String> remarks() {
-        Judge judge = engine.judge();
-        List<String> remarks = new ArrayList<>();
-        for (long leaf = 0; leaf < engine.ledger().head().size(); leaf++) {
-            for (Judgement found : judge.judge(leaf, engine.ledger().leaf(leaf).publicPart())) {
+        for (; judged < engine.ledger().head().size(); judged++) {
+            for (Judgement found :
+                    judge.judge(judged, engine.ledger().leaf(judged).publicPart())) {
                 if (found instanceof Judgement.Deviation deviation) {
                     remarks.add(deviation.reason());
                 } else if (!(found instanceof Judgement.Lawful)) {
@@ -180,7 +210,7 @@ final class Mending implements AutoCloseable {
                 }
             }
         }
-        return remarks;
+        return List.copyOf(remarks);
     }
 
     /** Refused with this code, and nothing is recorded. */

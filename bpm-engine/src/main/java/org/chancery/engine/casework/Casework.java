@@ -211,6 +211,7 @@ public final class Casework {
                         cases,
                         tasks,
                         readAhead,
+                        seals,
                         rounds)
                 .open();
         return new Faces(

@@ -13,6 +13,7 @@ import org.chancery.engine.Notices;
 import org.chancery.engine.Operations;
 import org.chancery.engine.Papers;
 import org.chancery.engine.Ratings;
+import org.chancery.engine.Seals;
 import org.chancery.engine.Statistics;
 import org.chancery.engine.Workplace;
 import org.chancery.engine.casefile.PlainFailures;
@@ -29,6 +30,7 @@ import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.notice.Courier;
 import org.chancery.engine.notice.MissedDates;
 import org.chancery.engine.notice.NoticeDesk;
+import org.chancery.engine.operation.Deviations;
 import org.chancery.engine.operation.OperationDesk;
 import org.chancery.engine.papers.PaperDesk;
 import org.chancery.engine.rating.FollowUps;
@@ -61,6 +63,7 @@ record WorkplaceDesks(
         CaseDesk cases,
         TaskDesk tasks,
         ReadAhead readAhead,
+        Seals seals,
         List<Runnable> rounds) {
 
     Workplace open() {
@@ -111,7 +114,7 @@ record WorkplaceDesks(
                 new OperationDesk(config, shard, engine, transactions, models.files(), (connection, files, text) -> {
                     files.forEach(file -> clear.of(connection, file, text));
                     return PublicGround.inForm(text);
-                });
+                }, new Deviations(seals, cases));
         rounds.add(desk.round());
         return desk;
     }

@@ -1,7 +1,6 @@
 package org.chancery.engine.gate;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.chancery.engine.EngineException;
 import org.operaton.bpm.engine.OptimisticLockingException;
@@ -14,9 +13,15 @@ import org.operaton.bpm.engine.delegate.BpmnError;
  */
 public final class NeutralFailure extends RuntimeException {
 
-    private NeutralFailure(Throwable innermost, List<StackTraceElement> frames) {
-        super("work-failed: " + innermost.getClass().getSimpleName() + place(frames));
-        setStackTrace(frames.toArray(StackTraceElement[]::new));
+    private NeutralFailure(String what, Throwable where) {
+        super(what);
+        setStackTrace(where.getStackTrace());
+    }
+
+    private static NeutralFailure named(Throwable thrown) {
+        StackTraceElement[] frames = thrown.getStackTrace();
+        String place = frames.length == 0 ? "" : " at " + frames[0];
+        return new NeutralFailure("work-failed: " + thrown.getClass().getSimpleName() + place, thrown);
     }
 
     /**
@@ -37,10 +42,19 @@ public final class NeutralFailure extends RuntimeException {
             chain.add(cause);
             innermost = cause;
         }
-        return new NeutralFailure(innermost, Arrays.asList(innermost.getStackTrace()));
+        return named(innermost);
     }
 
-    private static String place(List<StackTraceElement> frames) {
-        return frames.isEmpty() ? "" : " at " + frames.getFirst();
+    /**
+     * What the tables keep of a job's failure: its text and whole stack trace. Of a refusal that is the code alone, since
+     * its details and its causes may quote what was entered. A lost race stays one, and so costs the job no attempt.
+     */
+    static Throwable kept(Throwable thrown) {
+        return switch (of(thrown)) {
+            case NeutralFailure neutral -> neutral;
+            case EngineException refusal -> new NeutralFailure(refusal.code(), refusal);
+            case OptimisticLockingException lost -> new OptimisticLockingException(named(lost).getMessage());
+            case Throwable other -> named(other);
+        };
     }
 }

@@ -22,7 +22,7 @@ final class RefusedJobs implements FailedJobCommandFactory {
                 .<Command<Object>>map(reason -> context -> {
                     throw reason;
                 })
-                .orElseGet(() -> failed.getCommand(jobId, NeutralFailure.of(exception)));
+                .orElseGet(() -> failed.getCommand(jobId, NeutralFailure.kept(exception)));
     }
 
     private static Optional<EngineException> refused(Throwable exception) {

@@ -86,6 +86,27 @@ record BatchTable(Connection connection) {
         return ask("where STATE_ = ? order by AT_", State.RUNNING);
     }
 
+    List<Kept> about(String subject, Act act) {
+        return ask("where SUBJECT_ = ? and ACT_ = ?", subject, act);
+    }
+
+    /** Numbers of the cases that this batch has done, in its order. */
+    List<String> done(String id) {
+        return Sql.ask(
+                connection,
+                "select CASE_ from CH_BATCH_ITEM where BATCH_ = ? and STATE_ = ? order by PLACE_",
+                row -> row.getString(1),
+                id,
+                DONE);
+    }
+
+    /** The same of all batches that do this about a subject. */
+    Set<String> done(String subject, Act act) {
+        return about(subject, act).stream()
+                .flatMap(kept -> done(kept.batch().id()).stream())
+                .collect(Collectors.toSet());
+    }
+
     private List<Kept> ask(String rest, Object... values) {
         return Sql.ask(connection, "select * from CH_BATCH " + rest, BatchTable::read, values);
     }

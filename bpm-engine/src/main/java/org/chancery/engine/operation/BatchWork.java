@@ -35,15 +35,22 @@ final class BatchWork implements Runnable {
     private final Transactions transactions;
     private final Incidents incidents;
     private final OpenCases cases;
+    private final Deviations deviations;
     private final DeployedFiles files;
     private final InstantSource clock;
     private final AtomicBoolean working = new AtomicBoolean();
 
     BatchWork(
-            Transactions transactions, Incidents incidents, OpenCases cases, DeployedFiles files, InstantSource clock) {
+            Transactions transactions,
+            Incidents incidents,
+            OpenCases cases,
+            Deviations deviations,
+            DeployedFiles files,
+            InstantSource clock) {
         this.transactions = transactions;
         this.incidents = incidents;
         this.cases = cases;
+        this.deviations = deviations;
         this.files = files;
         this.clock = clock;
     }
@@ -114,6 +121,8 @@ final class BatchWork implements Runnable {
             case RETRY -> incidents.retry(connection, order, id);
             case MIGRATE -> new Migration(connection, cases, files, request).carry(connection, order, id);
             case SUSPEND, RESUME -> cases.suspend(connection, order, id, request.act() == Act.SUSPEND);
+            case PROPOSE -> deviations.propose(order, request.subject(), id);
+            case CONFIRM -> deviations.confirm(order, request.subject(), id);
         }
     }
 
@@ -122,16 +131,21 @@ final class BatchWork implements Runnable {
             LOG.warn(
                     "Item {} of the batch {} failed", item.place(), kept.batch().id(), refusal);
         }
+        String code = refusal instanceof EngineException.InvalidInput unfit
+                ? unfit.problems().getFirst().code()
+                : refusal.code();
+        Act act = kept.batch().request().act();
         String element = String.valueOf(refusal.details().getOrDefault("element", ""));
         kept.order().carryOut(transactions, connection -> {
-            tick(connection, kept, item, Optional.of(new Failure(item.caseNumber(), refusal.code(), element)));
+            tick(connection, kept, item, Optional.of(new Failure(item.caseNumber(), code, element)));
             Transition told = new Transition("batch-item-failed", clock.instant())
-                    .with("act", kept.batch().request().act().name())
-                    .with("code", refusal.code());
-            // Nothing is added to a case that has ended: its witnesses may have certified it.
+                    .with("act", act.name())
+                    .with("code", code);
+            // Nothing is added to a case that has ended: its witnesses may have certified it. Nor by an auditor,
+            // whom they do not take for an operator.
             new CaseTable(connection)
                     .byNumber(item.caseNumber())
-                    .filter(file -> file.endedAt().isEmpty())
+                    .filter(file -> file.endedAt().isEmpty() && !act.records())
                     .map(CaseFile::rootId)
                     .ifPresent(told::of);
             kept.order().tell(connection, told);

@@ -2,6 +2,7 @@ package org.chancery.engine.operation;
 
 import java.sql.Connection;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,9 @@ import org.chancery.engine.model.DeployedFiles;
 /** Finds what a request reaches in one shard, keeps it as a batch, and steers that. */
 record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource clock) {
 
+    /** The release before it cannot read a batch that records deviations. */
+    private static final int RECORDS_SINCE = 3;
+
     DryRun dryRun(Connection connection, Request request) {
         if (request.act() == Act.RETRY) {
             IncidentTable incidents = new IncidentTable(connection);
@@ -36,12 +40,23 @@ record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource
             return new DryRun(request, items, Math.max(0, more));
         }
         requireUnblocked(connection, request);
-        List<String> numbers = new CaseCounts(connection).reachedBy(request);
+        List<String> numbers = request.act().records()
+                ? unrecorded(new BatchTable(connection), request)
+                : new CaseCounts(connection).reachedBy(request);
         List<Item> items = numbers.stream()
                 .limit(DryRun.MOST)
                 .map(number -> new Item(shard, number, number))
                 .toList();
         return new DryRun(request, items, numbers.size() - items.size());
+    }
+
+    private static List<String> unrecorded(BatchTable table, Request request) {
+        List<String> numbers = new ArrayList<>(table.done(request.subject()));
+        numbers.removeAll(table.done(request.subject(), Act.CONFIRM));
+        if (request.act() == Act.CONFIRM) {
+            numbers.retainAll(table.done(request.subject(), Act.PROPOSE));
+        }
+        return numbers;
     }
 
     private void requireUnblocked(Connection connection, Request request) {
@@ -68,12 +83,13 @@ record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource
             throw new NotPermitted("operation.no-items", Map.of());
         }
         requireUnblocked(connection, request);
-        String service = request.act() == Act.RETRY
-                ? new IncidentTable(connection)
-                        .cause(request.subject())
-                        .map(Cause::service)
-                        .orElseThrow(() -> new AlreadyDone("operation.not-stuck", Map.of()))
-                : request.subject();
+        String service = service(connection, request);
+        if (request.act().records()) {
+            Order.requireVersion(connection, RECORDS_SINCE);
+        }
+        if (request.act() == Act.CONFIRM) {
+            Deviations.requireSecondPerson(connection, order, request.subject());
+        }
         table.insert(id, request, service, order, clock.instant(), items);
         order.tell(
                 connection,
@@ -81,6 +97,24 @@ record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource
                         .with("act", request.act().name())
                         .with("service", service)
                         .with("items", items.size()));
+    }
+
+    private static String service(Connection connection, Request request) {
+        return switch (request.act()) {
+            case RETRY ->
+                new IncidentTable(connection)
+                        .cause(request.subject())
+                        .map(Cause::service)
+                        .orElseThrow(() -> new AlreadyDone("operation.not-stuck", Map.of()));
+            case PROPOSE, CONFIRM ->
+                new BatchTable(connection)
+                        .byId(request.subject())
+                        .map(BatchTable.Kept::batch)
+                        .filter(batch -> batch.request().act() == Act.MIGRATE)
+                        .map(Batch::service)
+                        .orElseThrow(() -> new NotFound("batch", request.subject()));
+            case MIGRATE, SUSPEND, RESUME -> request.subject();
+        };
     }
 
     void steer(Connection connection, Order order, String id, Steering how) {

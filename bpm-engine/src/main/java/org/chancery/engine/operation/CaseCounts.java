@@ -11,10 +11,11 @@ import org.chancery.engine.Operations.Service;
 import org.chancery.engine.Operations.Version;
 import org.chancery.engine.casefile.Sql;
 
-/** Which cases run under which version. */
+/** Which cases run under which version, with their own process or with one that they have called. */
 record CaseCounts(Connection connection) {
 
-    private static final String RUNNING = " from CH_CASE c join ACT_RU_EXECUTION e on e.ID_ = c.ROOT_ID_";
+    private static final String RUNNING =
+            " from CH_CASE c join ACT_RU_EXECUTION e on e.ROOT_PROC_INST_ID_ = c.ROOT_ID_ and e.ID_ = e.PROC_INST_ID_";
     private static final int SUSPENDED = 2;
 
     /** Every process, by key. */
@@ -22,8 +23,9 @@ record CaseCounts(Connection connection) {
         Map<String, long[]> counts = new TreeMap<>();
         Sql.ask(
                 connection,
-                "select e.PROC_DEF_ID_, count(*), sum(case when e.SUSPENSION_STATE_ = " + SUSPENDED
-                        + " then 1 else 0 end)" + RUNNING + " where c.ENDED_AT_ is null group by e.PROC_DEF_ID_",
+                "select e.PROC_DEF_ID_, count(distinct c.NUMBER_), count(distinct case when e.SUSPENSION_STATE_ = "
+                        + SUSPENDED + " then c.NUMBER_ end)" + RUNNING
+                        + " where c.ENDED_AT_ is null group by e.PROC_DEF_ID_",
                 row -> counts.put(row.getString(1), new long[] {row.getLong(2), row.getLong(3)}));
         Map<String, List<Version>> versions = new TreeMap<>();
         Sql.ask(connection, "select KEY_, VERSION_, ID_ from ACT_RE_PROCDEF order by VERSION_ desc", row -> {
@@ -44,7 +46,7 @@ record CaseCounts(Connection connection) {
                 : " and e.SUSPENSION_STATE_ " + (request.act() == Act.RESUME ? "= " : "<> ") + SUSPENDED;
         return Sql.ask(
                 connection,
-                "select c.NUMBER_" + RUNNING + " join ACT_RE_PROCDEF d on d.ID_ = e.PROC_DEF_ID_"
+                "select distinct c.NUMBER_, c.STARTED_AT_" + RUNNING + " join ACT_RE_PROCDEF d on d.ID_ = e.PROC_DEF_ID_"
                         + " where d.KEY_ = ? and d.VERSION_ = ?" + state + " order by c.STARTED_AT_, c.NUMBER_",
                 row -> row.getString(1),
                 request.subject(),

@@ -27,12 +27,17 @@ import org.operaton.bpm.engine.migration.MigrationInstructionBuilder;
 import org.operaton.bpm.engine.migration.MigrationPlan;
 import org.operaton.bpm.engine.migration.MigrationPlanBuilder;
 import org.operaton.bpm.engine.migration.MigrationPlanValidationException;
+import org.operaton.bpm.engine.runtime.ProcessInstance;
 
 /**
- * Takes cases from one version of their service to a newer one. What keeps its id stays what it is; only what is gone
- * is mapped by hand, and only to what is new. Timers keep their times. To be used within a transaction.
+ * Takes cases from one version of a process to a newer one: of their service, or of one that they have called. What
+ * keeps its id stays what it is; only what is gone is mapped by hand, and only to what is new. Timers keep their times.
+ * To be used within a transaction.
  */
 final class Migration {
+
+    /** The transition that tells of it. */
+    static final String TOLD = "version-changed";
 
     private final OpenCases cases;
     private final DeployedFiles files;
@@ -105,8 +110,8 @@ final class Migration {
         Map<String, Long> standing = new TreeMap<>();
         Sql.ask(
                         connection,
-                        "select e.ACT_ID_, count(distinct e.PROC_INST_ID_) from ACT_RU_EXECUTION e"
-                                + " join CH_CASE c on c.ROOT_ID_ = e.PROC_INST_ID_ where e.PROC_DEF_ID_ = ?"
+                        "select e.ACT_ID_, count(distinct c.NUMBER_) from ACT_RU_EXECUTION e"
+                                + " join CH_CASE c on c.ROOT_ID_ = e.ROOT_PROC_INST_ID_ where e.PROC_DEF_ID_ = ?"
                                 + " and e.ACT_ID_ is not null and e.IS_EVENT_SCOPE_ = false group by e.ACT_ID_",
                         row -> Map.entry(OpenCases.drawn(row.getString(1)), row.getLong(2)),
                         from)
@@ -171,7 +176,7 @@ final class Migration {
     }
 
     /** Who did a step is known by its id: under another one, four eyes would no longer bar them. */
-    private void requireKnownHands(CaseFile file, List<String> tokens) {
+    private void requireKnownHands(String process, List<String> tokens) {
         Map<String, Step> before = files.outline(from).steps();
         Set<String> ahead =
                 Moves.ways(files, to).forward(tokens.stream().map(mapped::get).toList());
@@ -180,7 +185,7 @@ final class Migration {
         boolean newBehind = after.stream()
                 .filter(step -> files.outline(to).apart().contains(step.id()) || calls && step.kind() == Kind.TASK)
                 .anyMatch(step -> !before.containsKey(step.id()) && !ahead.contains(step.id()));
-        cases.completed(file).stream()
+        cases.completed(process).stream()
                 .filter(id -> before.containsKey(id) && before.get(id).kind() == Kind.TASK)
                 .filter(id -> newBehind && !files.outline(to).steps().containsKey(id))
                 .findFirst()
@@ -189,24 +194,32 @@ final class Migration {
                 });
     }
 
-    /** One case, with its file. */
+    /** One case: all its processes of the old version, and its file with its own. */
     void carry(Connection connection, Order order, String number) {
         CaseFile file = cases.take(connection, order, number);
-        if (!file.definitionId().equals(from)) {
+        List<String> processes = cases.processes(file)
+                .filter(process -> process.getProcessDefinitionId().equals(from))
+                .map(ProcessInstance::getId)
+                .toList();
+        if (processes.isEmpty()) {
             throw new AlreadyDone("operation.other-version", Map.of());
         }
-        List<String> tokens = cases.tokens(file);
-        MigrationPlan plan = plan(tokens);
-        requireKnownHands(file, tokens);
+        MigrationPlan plan = plan(
+                processes.stream().flatMap(id -> cases.tokens(id).stream()).toList());
+        processes.forEach(process -> requireKnownHands(process, cases.tokens(process)));
+        boolean own = processes.contains(file.rootId());
         order.tell(
                 connection,
                 new CaseTransitions(connection, file.rootId())
-                        .of("version-changed")
+                        .of(TOLD)
+                        .with("called", own ? null : request.subject())
                         .with("from", request.from())
                         .with("to", request.to()));
-        Sql.change(connection, "update CH_CASE set DEFINITION_ID_ = ? where NUMBER_ = ?", to, number);
+        if (own) {
+            Sql.change(connection, "update CH_CASE set DEFINITION_ID_ = ? where NUMBER_ = ?", to, number);
+        }
         try {
-            runtime.newMigration(plan).processInstanceIds(file.rootId()).execute();
+            runtime.newMigration(plan).processInstanceIds(processes).execute();
         } catch (MigratingProcessInstanceValidationException unfit) {
             throw new NotPermitted("operation.unfit-case", Map.of());
         }

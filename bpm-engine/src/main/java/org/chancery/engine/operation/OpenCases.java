@@ -61,7 +61,7 @@ record OpenCases(ProcessEngine engine) {
             throw new AlreadyDone(suspended ? "operation.suspended-already" : "operation.not-suspended", Map.of());
         }
         RuntimeService runtime = engine.getRuntimeService();
-        runtime.createProcessInstanceQuery().rootProcessInstanceId(file.rootId()).list().stream()
+        processes(file)
                 .map(ProcessInstance::getId)
                 .forEach(suspended ? runtime::suspendProcessInstanceById : runtime::activateProcessInstanceById);
         order.tell(
@@ -69,9 +69,14 @@ record OpenCases(ProcessEngine engine) {
                 new CaseTransitions(connection, file.rootId()).of(suspended ? "case-suspended" : "case-resumed"));
     }
 
-    /** Elements of its own process, one for each token, sorted. */
-    List<String> tokens(CaseFile file) {
-        ActivityInstance tree = engine.getRuntimeService().getActivityInstance(file.rootId());
+    /** Its own, and those that it has called and that still run. */
+    Stream<ProcessInstance> processes(CaseFile file) {
+        return engine.getRuntimeService().createProcessInstanceQuery().rootProcessInstanceId(file.rootId()).list().stream();
+    }
+
+    /** Elements of this process instance, one for each token, sorted. */
+    List<String> tokens(String process) {
+        ActivityInstance tree = engine.getRuntimeService().getActivityInstance(process);
         return tree == null
                 ? List.of()
                 : tokens(tree).map(OpenCases::drawn).sorted().toList();
@@ -92,23 +97,23 @@ record OpenCases(ProcessEngine engine) {
     }
 
     /** Elements that it has entered. */
-    Set<String> visited(CaseFile file) {
-        return visits(file).map(visit -> drawn(visit.getActivityId())).collect(Collectors.toSet());
+    Set<String> visited(String process) {
+        return visits(process).map(visit -> drawn(visit.getActivityId())).collect(Collectors.toSet());
     }
 
     /** Elements that it has completed at least once. */
-    Set<String> completed(CaseFile file) {
-        return visits(file)
+    Set<String> completed(String process) {
+        return visits(process)
                 .filter(visit -> visit.getEndTime() != null && !visit.isCanceled())
                 .map(visit -> drawn(visit.getActivityId()))
                 .collect(Collectors.toSet());
     }
 
-    private Stream<HistoricActivityInstance> visits(CaseFile file) {
+    private Stream<HistoricActivityInstance> visits(String process) {
         return engine
                 .getHistoryService()
                 .createHistoricActivityInstanceQuery()
-                .processInstanceId(file.rootId())
+                .processInstanceId(process)
                 .list()
                 .stream();
     }

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
 import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.Operations;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.Transactions;
@@ -43,7 +44,8 @@ public final class OperationDesk implements Operations {
             ProcessEngine engine,
             Transactions transactions,
             DeployedFiles files,
-            ClearText clear) {
+            ClearText clear,
+            Deviations deviations) {
         this.config = config;
         this.transactions = transactions;
         this.files = files;
@@ -52,7 +54,7 @@ public final class OperationDesk implements Operations {
         this.variables = new Variables(cases, files, new FormInput(config.checks()));
         this.moves = new Moves(cases, files);
         this.batches = new Batches(shard.name(), cases, files, config.clock());
-        this.work = new BatchWork(transactions, incidents, cases, files, config.clock());
+        this.work = new BatchWork(transactions, incidents, cases, deviations, files, config.clock());
     }
 
     /** Takes up batches that wait; for whoever leads. */
@@ -158,47 +160,54 @@ public final class OperationDesk implements Operations {
 
     @Override
     public DryRun dryRun(Actor actor, Request request) {
-        return read(actor, connection -> batches.dryRun(connection, request));
+        Order.role(actor, request.act());
+        return transactions.run(connection -> batches.dryRun(connection, request));
     }
 
     @Override
     public void order(Actor actor, String batch, DryRun shown, Ground ground) {
-        change(actor, ground, (connection, order) -> batches.order(connection, order, batch, shown));
+        Order order = Order.of(actor, ground, shown.request().act());
+        order.carryOut(transactions, connection -> batches.order(connection, order, batch, shown));
         work.begin();
     }
 
     @Override
     public List<Batch> batches(Actor actor) {
-        return read(
-                actor,
-                connection -> new BatchTable(connection)
-                        .newest(BATCHES).stream().map(BatchTable.Kept::batch).toList());
+        return readBatches(actor, table -> table.newest(BATCHES)).stream()
+                .map(BatchTable.Kept::batch)
+                .toList();
     }
 
     @Override
     public Optional<Batch> batch(Actor actor, String batch) {
-        return read(actor, connection -> new BatchTable(connection).byId(batch).map(BatchTable.Kept::batch));
+        return readBatches(actor, table -> table.byId(batch)).map(BatchTable.Kept::batch);
     }
 
     @Override
     public List<Failure> failures(Actor actor, String batch) {
-        return read(
-                actor,
-                connection -> new BatchTable(connection)
-                        .failures(batch).stream()
-                                .map(BatchTable.Failed::failure)
-                                .toList());
+        return readBatches(actor, table -> table.failures(batch)).stream()
+                .map(BatchTable.Failed::failure)
+                .toList();
     }
 
     @Override
     public void steer(Actor actor, String batch, Steering how, Ground ground) {
-        change(actor, ground, (connection, order) -> batches.steer(connection, order, batch, how));
+        Batch steered = batch(actor, batch).orElseThrow(() -> new NotFound("batch", batch));
+        Order order = Order.of(actor, ground, steered.request().act());
+        order.carryOut(transactions, connection -> batches.steer(connection, order, batch, how));
         work.begin();
     }
 
     private <T> T read(Actor actor, Function<Connection, T> question) {
         Order.role(actor);
         return transactions.run(question);
+    }
+
+    private <T> T readBatches(Actor actor, Function<BatchTable, T> question) {
+        if (!actor.is(Actor.Role.AUDITOR)) {
+            Order.role(actor);
+        }
+        return transactions.run(connection -> question.apply(new BatchTable(connection)));
     }
 
     private void change(Actor actor, Ground ground, BiConsumer<Connection, Order> act) {

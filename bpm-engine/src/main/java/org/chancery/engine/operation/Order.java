@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.Operations.Act;
 import org.chancery.engine.Operations.Ground;
 import org.chancery.engine.casefile.CaseTransitions;
 import org.chancery.engine.casefile.Transactions;
@@ -29,6 +30,21 @@ record Order(Actor actor, Role role, Ground ground, Optional<String> batch) {
         return new Order(actor, role(actor), ground, Optional.empty());
     }
 
+    /** Of a batch that does this. */
+    static Order of(Actor actor, Ground ground, Act act) {
+        return new Order(actor, role(actor, act), ground, Optional.empty());
+    }
+
+    /** @throws NotPermitted unless this person may order a batch that does this; as to seals, an auditor first */
+    static Role role(Actor actor, Act act) {
+        return act.records()
+                ? Stream.of(Role.AUDITOR, Role.ADMINISTRATOR)
+                        .filter(actor::is)
+                        .findFirst()
+                        .orElseThrow(() -> new NotPermitted("deviation.not-authorised", Map.of()))
+                : role(actor);
+    }
+
     /** @throws NotPermitted unless this person keeps processes running */
     static Role role(Actor actor) {
         return Stream.of(Role.ADMINISTRATOR, Role.PROCESS_OPERATOR)
@@ -42,12 +58,17 @@ record Order(Actor actor, Role role, Ground ground, Optional<String> batch) {
         Acting.as(
                 actor,
                 () -> transactions.runInTurn(connection -> {
-                    if (VersionInForce.of(connection) < SINCE) {
-                        throw new NotPermitted("nodes.not-upgraded", Map.of("version", String.valueOf(SINCE)));
-                    }
+                    requireVersion(connection, SINCE);
                     act.accept(connection);
                     return this;
                 }));
+    }
+
+    /** @throws NotPermitted while this version of the schema is not in force */
+    static void requireVersion(Connection connection, int version) {
+        if (VersionInForce.of(connection) < version) {
+            throw new NotPermitted("nodes.not-upgraded", Map.of("version", String.valueOf(version)));
+        }
     }
 
     /** Adds the act to the running transaction's record. */

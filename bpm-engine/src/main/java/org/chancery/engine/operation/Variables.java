@@ -2,8 +2,6 @@ package org.chancery.engine.operation;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -27,15 +25,15 @@ import org.chancery.engine.gate.InterventionGuard;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.model.ProcessFile;
 
-/** Corrects variables of a case's own process: each keeps its type, and passes the checks of the form that took it in. */
+/** Corrects variables of a case's own process: only what a form took in, and through the checks of that form. */
 record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
 
     /** By name. */
     List<Variable> of(CaseFile file) {
-        Set<String> completed = cases.completed(file);
+        Set<String> completed = cases.completed(file.rootId());
         return new TreeMap<>(values(file))
                 .entrySet().stream()
-                        .map(one -> shown(one.getKey(), one.getValue(), lock(file, completed, one)))
+                        .map(one -> shown(one.getKey(), one.getValue(), lock(file, completed, one.getKey())))
                         .toList();
     }
 
@@ -51,15 +49,15 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
                 .filter(one -> one.getKey().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("variable", name));
-        lock(file, cases.completed(file), variable).ifPresent(lock -> {
+        lock(file, cases.completed(file.rootId()), name).ifPresent(lock -> {
             throw new NotPermitted("operation.locked", Map.of("lock", lock.name()));
         });
         if (!text(variable.getValue()).equals(before)) {
             throw new AlreadyDone("operation.value-changed", Map.of());
         }
         InterventionGuard.ask(OpenCases.root(file)); // who corrects a value has a hand in the case
-        Optional<FormField> field = entry(file, name);
-        Object value = field.isPresent() ? entered(field.get(), after) : like(variable.getValue(), after);
+        FormField field = entry(file, name).orElseThrow();
+        Object value = entered(field, after);
         if (text(value).equals(before)) {
             throw unfit("operation.same-value");
         }
@@ -71,7 +69,7 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
                         .withholding("was." + name, before)
                         .withholding("now." + name, text(value)));
         cases.engine().getRuntimeService().setVariable(file.rootId(), name, value);
-        if (field.filter(FormField::title).isPresent() && value != null) {
+        if (field.title() && value != null) {
             new CaseTable(connection).title(number, text(value));
         }
     }
@@ -80,24 +78,23 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
         return cases.engine().getRuntimeService().getVariables(file.rootId());
     }
 
-    private Optional<Lock> lock(CaseFile file, Set<String> completed, Map.Entry<String, Object> variable) {
-        String name = variable.getKey();
+    private Optional<Lock> lock(CaseFile file, Set<String> completed, String name) {
         if (FormSchema.RESERVED.contains(name)) {
             return Optional.of(Lock.RESERVED);
         }
         if (fields(file, name).anyMatch(FormField::personal)) {
             return Optional.of(Lock.PERSONAL);
         }
-        if (isDecided(file, completed, name) || isIssued(file, name)) {
+        // What no form takes in is the office's own word: a licence's number, a deadline, that one was missed.
+        Optional<FormField.Kind> kind = entry(file, name).map(FormField::kind);
+        if (kind.isEmpty() || isDecided(file, completed, name)) {
             return Optional.of(Lock.DECIDED);
         }
         if (files.outline(file.definitionId()).steering().contains(name)) {
             return Optional.of(Lock.STEERS);
         }
-        boolean typed = entry(file, name)
-                .map(field -> field.kind() != FormField.Kind.LIST && field.kind() != FormField.Kind.CHOICES)
-                .orElse(variable.getValue() != null);
-        return typed ? Optional.empty() : Optional.of(Lock.UNTYPED);
+        return kind.filter(Set.of(FormField.Kind.LIST, FormField.Kind.CHOICES)::contains)
+                .map(list -> Lock.UNTYPED);
     }
 
     /** What an official has approved must be what they saw. */
@@ -107,11 +104,6 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
                 .filter(task -> !process.taskGroups().get(task.getKey()).isEmpty())
                 .anyMatch(task -> fields(file, task.getValue(), name)
                         .anyMatch(field -> !field.readOnly() || completed.contains(task.getKey())));
-    }
-
-    /** What forms show and none takes in, such as a licence's number, is the office's own word. */
-    private boolean isIssued(CaseFile file, String name) {
-        return fields(file, name).findAny().isPresent() && entry(file, name).isEmpty();
     }
 
     private Optional<FormField> entry(CaseFile file, String name) {
@@ -131,27 +123,26 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
 
     /** Null if it is emptied, as the engine keeps a field that was left out. */
     private Object entered(FormField field, String text) {
-        Object raw = field.kind() == FormField.Kind.BOOLEAN ? like(Boolean.TRUE, text) : text;
-        if (field.kind() == FormField.Kind.NUMBER && !text.isEmpty()) {
-            raw = like(BigDecimal.ONE, text);
-        }
+        Object raw = switch (field.kind()) {
+            case BOOLEAN -> truth(text);
+            case NUMBER -> text.isEmpty() ? text : number(text);
+            default -> text;
+        };
         return input.check(new FormSchema(field.key(), List.of(field)), Map.of(field.key(), raw))
                 .get(field.key());
     }
 
-    private static Object like(Object before, String text) {
+    private static Boolean truth(String text) {
+        if (!text.equals("true") && !text.equals("false")) {
+            throw unfit("operation.other-type");
+        }
+        return Boolean.valueOf(text);
+    }
+
+    private static BigDecimal number(String text) {
         try {
-            return switch (before) {
-                case Boolean truth when text.equals("true") || text.equals("false") -> Boolean.valueOf(text);
-                case Long number -> Long.valueOf(text);
-                case Integer number -> Integer.valueOf(text);
-                case BigDecimal number -> new BigDecimal(text);
-                case Double number when Double.isFinite(Double.parseDouble(text)) -> Double.valueOf(text);
-                case Date moment -> Date.from(Instant.parse(text));
-                case String words when text.length() <= FormInput.MAX_TEXT -> text;
-                default -> throw unfit("operation.other-type");
-            };
-        } catch (IllegalArgumentException | DateTimeException e) {
+            return new BigDecimal(text);
+        } catch (NumberFormatException e) {
             throw unfit("operation.other-type");
         }
     }

@@ -82,7 +82,8 @@ final class FourEyes {
             if (handsOf(person).anyMatch(hand -> apart.binds(hand.step()))) {
                 throw new NotPermitted("task.four-eyes-course", Map.of());
             }
-            if (!apart.isEmpty() || mayBindLater()) {
+            // also if nothing is kept apart yet: the version to which the case is migrated may do so
+            if (VersionInForce.of(DutySession.connection()) > SchemaVersions.FIRST) {
                 note(name, new Hand(new Step(process, COURSE), person));
             }
         });

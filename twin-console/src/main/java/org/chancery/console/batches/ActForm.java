@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Section;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.chancery.console.shell.Facts;
 import org.chancery.console.shell.Field;
 import org.chancery.console.shell.Notice;
 import org.chancery.engine.EngineException;
@@ -30,6 +31,7 @@ public class ActForm extends Section {
             Stream.of(Ground.values()).map(Ground::name).toList(),
             name -> getTranslation("act.ground." + name));
     private transient Optional<Field> word = Optional.empty();
+    private transient Optional<Ground> settled = Optional.empty();
     private String wanted = "";
     private String definitionId = "";
 
@@ -59,6 +61,13 @@ public class ActForm extends Section {
         return this;
     }
 
+    /** For an act on a ground that somebody has chosen before: it is shown, and not asked for. */
+    ActForm on(Ground given) {
+        settled = Optional.of(given);
+        replace(ground, new Facts().fact(getTranslation("act.ground"), getTranslation("act.ground." + given)));
+        return this;
+    }
+
     /** Refusals name elements of this definition. */
     public ActForm about(String definition) {
         definitionId = definition;
@@ -81,13 +90,13 @@ public class ActForm extends Section {
 
     private void send(Consumer<Ground> act) {
         problem.removeAll();
-        if (ground.value().isEmpty()) {
+        if (settled.isEmpty() && ground.value().isEmpty()) {
             refuse(getTranslation("act.ground.missing"));
         } else if (word.filter(typed -> !typed.value().equalsIgnoreCase(wanted)).isPresent()) {
             refuse(getTranslation("act.word.missing", wanted));
         } else {
             try {
-                act.accept(Ground.valueOf(ground.value()));
+                act.accept(settled.orElseGet(() -> Ground.valueOf(ground.value())));
                 leave();
             } catch (EngineException refusal) {
                 tell(refusal);

@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Pre;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.QueryParameters;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.chancery.console.access.SignedIn;
@@ -16,6 +17,7 @@ import org.chancery.console.shell.Notice;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Operations.Act;
 import org.chancery.engine.Operations.DryRun;
+import org.chancery.engine.Operations.Ground;
 import org.chancery.engine.Operations.Request;
 
 /** The dry run of a request, and the form that orders just what it shows. */
@@ -23,6 +25,11 @@ public record BatchOrder(Workshop workshop, Div place) {
 
     /** @param definitionId whose elements a refusal may name */
     public void open(Request request, String service, String definitionId) {
+        open(request, service, definitionId, Optional.empty());
+    }
+
+    /** @param ground on which it is ordered, if that is not to be chosen */
+    void open(Request request, String service, String definitionId, Optional<Ground> ground) {
         Locale locale = UI.getCurrent().getLocale();
         place.removeAll();
         try {
@@ -30,7 +37,9 @@ public record BatchOrder(Workshop workshop, Div place) {
             if (shown.items().isEmpty()) {
                 place.add(new Notice(Notice.Kind.NOTE, t("dry-run.nothing"), t("dry-run.nothing.text")));
             } else {
-                form(shown, service, locale).about(definitionId).openIn(place);
+                ActForm form = form(shown, service, locale).about(definitionId);
+                ground.ifPresent(form::on);
+                form.openIn(place);
             }
         } catch (EngineException refusal) {
             place.add(

@@ -22,7 +22,7 @@ import org.chancery.engine.Shards;
 
 /** The newest batches, or the one whose id the address holds. */
 @Route("batches")
-@RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
+@RolesAllowed({"PROCESS_OPERATOR", "AUDITOR", "ADMINISTRATOR"})
 public class BatchesView extends Screen implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;

@@ -24,6 +24,12 @@ class RequestFacts extends Facts {
                                 new Code(request.subject())));
             case MIGRATE ->
                 fact(getTranslation("batch.version"), getTranslation("batch.versions", request.from(), request.to()));
+            case PROPOSE, CONFIRM ->
+                fact(
+                        getTranslation("batch.migration"),
+                        new Anchor(
+                                Workshop.address("batches", "id", request.subject()),
+                                getTranslation("batch.versions", request.from(), request.to())));
             case SUSPEND, RESUME -> fact(getTranslation("batch.version"), String.valueOf(request.from()));
         }
         new TreeMap<>(request.renamed())

@@ -27,7 +27,10 @@ record OperatorSteps(StepWords words) {
                         elements(details.get("stood")),
                         elements(details.get("cancelled")),
                         elements(details.get("begun")));
-            case "version-changed" -> translate("trail.version", details.get("from"), details.get("to"));
+            case "version-changed" ->
+                details.get("called") instanceof String called
+                        ? translate("trail.version.called", details.get("from"), details.get("to"), called)
+                        : translate("trail.version", details.get("from"), details.get("to"));
             default -> "";
         };
         return (what + " " + translate("trail.ground", translate("act.ground." + details.get("ground")))).strip();

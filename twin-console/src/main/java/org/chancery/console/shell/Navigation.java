@@ -50,7 +50,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.deadlines", "deadlines", Group.SUPERVISION, "clock", SUPERVISOR),
             item("incidents.title", "incidents", Group.PROCESSES, "repair", PROCESS_OPERATOR, ADMINISTRATOR),
             item("versions.title", "versions", Group.PROCESSES, "move", PROCESS_OPERATOR, ADMINISTRATOR),
-            item("batches.title", "batches", Group.PROCESSES, "list", PROCESS_OPERATOR, ADMINISTRATOR),
+            item("batches.title", "batches", Group.PROCESSES, "list", PROCESS_OPERATOR, AUDITOR, ADMINISTRATOR),
             item("nav.models", "models", Group.PROCESSES, "diagram", ANALYST, ADMINISTRATOR),
             item("nav.ledger", "ledger", Group.TRUST, "ledger", Role.values()),
             item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),
