@@ -34,9 +34,10 @@ public interface Operations {
     Optional<String> trace(Actor actor, String incident);
 
     /**
-     * Tells other operators something about a cause, instead of what was told before.
+     * Tells other operators something about a cause, instead of what was told before. It is sealed, and gone once its
+     * author or a person of the cause's oldest hundred cases is erased.
      *
-     * @throws EngineException.InvalidInput unless it is fit to be kept in clear: see {@link Seals#propose}
+     * @throws EngineException.InvalidInput unless it names nobody: see {@link Seals#propose}
      */
     @Changes
     void note(Actor actor, String cause, String text);
@@ -147,7 +148,12 @@ public interface Operations {
             long count,
             Instant first,
             Instant last,
-            Optional<Note> note) {}
+            Optional<Note> note) {
+
+        public Cause with(Optional<Note> told) {
+            return new Cause(id, service, definitionId, element, source, failure, count, first, last, told);
+        }
+    }
 
     /** @param by person id */
     record Note(String text, String by, Instant at) {}

@@ -1,15 +1,20 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.Mending.OPERATOR;
 import static org.chancery.engine.casework.Workbench.ADMIN;
 import static org.chancery.engine.casework.Workbench.AMR_LI;
 import static org.chancery.engine.casework.Workbench.AMR_WANG;
 import static org.chancery.engine.casework.Workbench.AUDITOR;
+import static org.chancery.engine.casework.Workbench.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -25,6 +30,8 @@ import org.chancery.engine.Operations.Request;
 import org.chancery.engine.Operations.Source;
 import org.chancery.engine.Operations.State;
 import org.chancery.engine.Operations.Steering;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -197,6 +204,73 @@ class IncidentsTest {
                 () -> office.operations().steer(OPERATOR, second, Steering.RESUME, Ground.MAINTENANCE));
         assertThat(causes().getFirst().count()).isEqualTo(11 - paused.done());
         LicenceNode.agrees(office.engine);
+    }
+
+    @Test
+    void aNoteIsSealedAndGoesWithAPersonOfItsCasesWhileOneOfTheLastReleaseIsRead() {
+        stuck(1);
+        String cause = causes().getFirst().id();
+        office.sql(connection -> Sql.change(
+                connection,
+                "insert into CH_CAUSE_NOTE (CAUSE_, TEXT_, BY_, AT_) values (?, ?, ?, ?)",
+                cause,
+                "As it was kept before",
+                ADMIN.personId(),
+                0L));
+        assertThat(causes().getFirst().note().orElseThrow().text()).isEqualTo("As it was kept before");
+
+        office.operations().note(OPERATOR, cause, "The tall widow rang twice");
+        assertThat(causes().getFirst().note().orElseThrow().text()).isEqualTo("The tall widow rang twice");
+        assertThat(kept("select TEXT_, SEALED_ from CH_CAUSE_NOTE")).doesNotContain("widow", "kept before");
+        office.node.keys.erase(FOUNDER.personId());
+        assertThat(causes().getFirst().note()).isEmpty();
+        office.operations().note(OPERATOR, cause, "The post office is being asked");
+        office.node.keys.erase(OPERATOR.personId());
+        assertThat(causes().getFirst().note()).isEmpty();
+        LicenceNode.agrees(office.engine);
+    }
+
+    @Test
+    void ofARefusalThatFailsAJobOnlyTheCodeAndThePlaceAreKept() {
+        office.failure.set(name -> new EngineException.NotFound("citizen", name));
+        stuck(1);
+        office.failure.set(name -> {
+            RuntimeException refusal = new EngineException.NotFound("citizen", "another one");
+            refusal.addSuppressed(new IllegalArgumentException(name));
+            return refusal;
+        });
+        stuck(1);
+
+        assertThat(causes()).extracting(Cause::failure, Cause::count).containsExactly(tuple("not-found", 2L));
+        assertThat(kept("select NAME_, BYTES_ from ACT_GE_BYTEARRAY")).contains("IncidentsTest").doesNotContain("Aygul");
+        assertThat(kept("select JOB_EXCEPTION_MSG_, null from ACT_HI_JOB_LOG"))
+                .contains("not-found")
+                .doesNotContain("Aygul");
+    }
+
+    @Test
+    void whatAnOperatorDidIsNeitherAlteredNorRemovedUnnoticed() throws Exception {
+        String number = office.sent();
+        office.operations().edit(OPERATOR, number, "capital", "5", "7654", Ground.WRONG_VALUE);
+        stuck(1);
+        office.finished(office.order(dryRun()));
+        try (Connection beside = TrialDatabase.connect(office.node.where());
+                Statement behind = beside.createStatement()) {
+            behind.execute("update CH_BATCH set BY_ = 'somebody else'");
+            behind.execute("delete from CH_HAND");
+            assertThat(office.engine.audit(AUDITOR).differences())
+                    .extracting(AuditReport.Difference::table)
+                    .containsExactlyInAnyOrder("CH_BATCH", "CH_HAND");
+        }
+    }
+
+    /** All rows of a text and a column of bytes, as one text. */
+    private String kept(String query) {
+        return office.sql(connection -> Sql.ask(connection, query, row -> {
+                    byte[] bytes = Objects.requireNonNullElse(row.getBytes(2), new byte[0]);
+                    return row.getString(1) + new String(bytes, StandardCharsets.UTF_8);
+                }))
+                .toString();
     }
 
     @Test

@@ -1,9 +1,14 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.chancery.engine.Mending.OPERATOR;
 import static org.chancery.engine.casework.Workbench.AUDITOR;
 import static org.chancery.engine.casework.Workbench.FOUNDER;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,11 +17,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.chancery.engine.Operations.Batch;
+import org.chancery.engine.Operations.DryRun;
+import org.chancery.engine.Operations.Ground;
+import org.chancery.engine.Operations.Request;
+import org.chancery.engine.Operations.State;
 import org.chancery.engine.casework.Workbench;
+import org.chancery.ledger.Entry;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Quorum;
 import org.junit.jupiter.api.Test;
@@ -24,7 +38,7 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.persistence.entity.JobEntity;
 import org.operaton.bpm.engine.runtime.Job;
 
-/** Jobs, timers and escalations run at the leader alone, and the next one takes up what a dead one held. */
+/** Jobs, timers, escalations and batches run at the leader alone; the next one takes up what a dead one held. */
 class JobFailoverIT extends OnThreeNodes {
 
     private static final String BPMN = """
@@ -50,12 +64,18 @@ class JobFailoverIT extends OnThreeNodes {
             <userTask id="later" camunda:candidateGroups="amr" camunda:formRef="apply"
               camunda:formRefBinding="deployment"><extensionElements>
               <camunda:executionListener event="start" delegateExpression="${clock}"/></extensionElements></userTask>""";
+    private static final String WAIT = """
+            <userTask id="later" camunda:candidateGroups="amr" camunda:formRef="apply"
+              camunda:formRefBinding="deployment"/>""";
+
     private static final String FORM = """
             {"id":"apply","components":[{"type":"textfield","key":"company","properties":{"privacy":"public"}}]}""";
 
     private record Blocked(int node, String caseNumber) {}
 
     private final Set<Blocked> blocked = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger suspended = new AtomicInteger();
+    private final CompletableFuture<Integer> inTheMiddle = new CompletableFuture<>();
 
     @Override
     void start(int node) {
@@ -66,6 +86,7 @@ class JobFailoverIT extends OnThreeNodes {
                         "job.bpmn", BPMN.formatted("job", JOB),
                         "timer.bpmn", BPMN.formatted("timer", TIMER),
                         "clocked.bpmn", BPMN.formatted("clocked", CLOCKED),
+                        "wait.bpmn", BPMN.formatted("wait", WAIT),
                         "apply.form", FORM),
                 Map.of(
                         "work", context -> work(node, quorum.ledger(), context),
@@ -75,7 +96,31 @@ class JobFailoverIT extends OnThreeNodes {
                 new EngineConfig.Database.H2(folder(node).resolve("engine"));
         EngineConfig config =
                 new EngineConfig("engine-" + node, database, Clock.systemUTC(), List.of(bundle), Map.of(), true);
-        nodes.put(node, new Node(quorum, ShardedEngine.start(config, quorum.ledger(), quorum.personKeys())));
+        Ledger ledger = stalling(node, quorum.ledger());
+        nodes.put(node, new Node(quorum, ShardedEngine.start(config, ledger, quorum.personKeys())));
+    }
+
+    /** The quorum has the third suspension, and whoever proposed it does not learn that as long as it leads. */
+    private Ledger stalling(int node, Ledger ledger) {
+        InvocationHandler handler = (proxy, method, args) -> {
+            Object answer;
+            try {
+                answer = method.invoke(ledger, args);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+            if (method.getName().equals("append")
+                    && args[0] instanceof Entry entry
+                    && new String(entry.publicPart(), StandardCharsets.UTF_8).contains("case-suspended")
+                    && suspended.incrementAndGet() == 3) {
+                inTheMiddle.complete(node);
+                while (ledger.writableTerm().equals(Optional.of(args[1]))) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+                }
+            }
+            return answer;
+        };
+        return (Ledger) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Ledger.class}, handler);
     }
 
     /** Only who survives another node gets through, whoever is elected before and however slow the machine is. */
@@ -135,6 +180,38 @@ class JobFailoverIT extends OnThreeNodes {
                     .allSatisfy(number ->
                             assertThat(escalations(engine, number)).containsExactly("PROMISED", "STATUTORY"));
             LicenceNode.agrees(engine);
+        }
+    }
+
+    @Test
+    void aBatchGoesOnUnderTheNextLeaderAndDoesEachItemOnce() throws Exception {
+        List<String> numbers = Stream.generate(() -> Moving.file(engine(1), FOUNDER, "wait", Map.of("company", "ash")))
+                .limit(8)
+                .toList();
+        catchUp();
+        Operations standby = standbys().getFirst().workplace().operations();
+        DryRun shown = standby.dryRun(OPERATOR, Request.suspension("wait", 1, true));
+        String id = UUID.randomUUID().toString();
+        Moving.PATIENT.act(() -> standby.order(OPERATOR, id, shown, Ground.MAINTENANCE));
+
+        nodes.remove(inTheMiddle.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).die();
+        for (int node : nodes.keySet()) {
+            Operations operations = engine(node).workplace().operations();
+            await(
+                    "the batch is finished",
+                    () -> operations
+                            .batch(OPERATOR, id)
+                            .filter(batch -> batch.state() == State.FINISHED)
+                            .isPresent());
+            assertThat(operations.batch(OPERATOR, id).orElseThrow())
+                    .extracting(Batch::done, Batch::failed)
+                    .containsExactly(8L, 0L);
+            for (String number : numbers) {
+                assertThat(Moving.steps(engine(node), number, "case-suspended"))
+                        .extracting(Cases.Step::actor)
+                        .containsExactly(OPERATOR.personId());
+            }
+            LicenceNode.agrees(engine(node));
         }
     }
 

@@ -22,13 +22,10 @@ import org.chancery.engine.Operations.Steering;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.ExternalTaskService;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A migration from preview to recorded deviations; {@code -Dchancery.migrated=1000} is its size for acceptance. */
 class ManyMigrationsTest {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ManyMigrationsTest.class);
     private static final int CASES = Integer.getInteger("chancery.migrated", 100);
     private static final int LEFT_BEHIND = 7;
 
@@ -94,8 +91,8 @@ class ManyMigrationsTest {
             assertThat(numbers.stream().map(number -> office.engine.seals().of(AUDITOR, number)))
                     .extracting(Seals.Seal::state)
                     .containsOnly(Seals.State.OPEN);
-            LOG.info(
-                    "{} cases: filed in {} s, migrated in {} s, their deviations recorded in {} s",
+            System.out.printf(
+                    "%d cases: filed in %d s, migrated in %d s, their deviations recorded in %d s%n",
                     CASES,
                     NANOSECONDS.toSeconds(ordered - begun),
                     NANOSECONDS.toSeconds(migrated - ordered),

@@ -8,22 +8,27 @@ import static org.chancery.engine.casework.Workbench.AUDITOR;
 import static org.chancery.engine.casework.Workbench.FOUNDER;
 
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.Operations.Batch;
 import org.chancery.engine.Operations.DryRun;
 import org.chancery.engine.Operations.Ground;
 import org.chancery.engine.Operations.Request;
 import org.chancery.engine.Operations.State;
+import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.casework.Workbench;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
 import org.operaton.bpm.engine.ManagementService;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /** A node with a tiny service that can be broken: a letter is sent, two clerks look at it in turn, a worker is paid. */
 final class Mending implements AutoCloseable {
@@ -68,7 +73,14 @@ final class Mending implements AutoCloseable {
               {"type":"number","key":"capital","readonly":true,"properties":{"privacy":"public"}},
               {"type":"textfield","key":"verdict","properties":{"privacy":"public"}}]}""";
 
+    private static final Function<String, RuntimeException> NO_LETTER =
+            name -> new IllegalStateException("no letter for " + name);
+
     final AtomicBoolean broken = new AtomicBoolean();
+
+    /** What the broken service throws, of the name of the citizen. */
+    final AtomicReference<Function<String, RuntimeException>> failure = new AtomicReference<>(NO_LETTER);
+
     final LicenceNode node;
     Engine engine;
 
@@ -84,10 +96,13 @@ final class Mending implements AutoCloseable {
     }
 
     static ServiceBundle bundle(AtomicBoolean broken) {
+        return bundle(broken, NO_LETTER);
+    }
+
+    private static ServiceBundle bundle(AtomicBoolean broken, Function<String, RuntimeException> failure) {
         return new ServiceBundle("letter", files(BPMN), Map.of("send", context -> {
             if (broken.get()) {
-                throw new IllegalStateException(
-                        "no letter for " + context.personal("citizen").orElse(""));
+                throw failure.apply(context.personal("citizen").orElse(""));
             }
             context.set("postage", 2);
         }));
@@ -99,8 +114,9 @@ final class Mending implements AutoCloseable {
 
     /** Without a job executor: jobs run when a test says so. */
     void start() {
+        ServiceBundle bundle = bundle(broken, name -> failure.get().apply(name));
         engine = EngineNode.start(
-                new EngineConfig("engine-1", node.where(), Clock.systemUTC(), List.of(bundle(broken)), Map.of(), false),
+                new EngineConfig("engine-1", node.where(), Clock.systemUTC(), List.of(bundle), Map.of(), false),
                 node.ledger,
                 node.keys);
         judge = engine.judge();
@@ -110,6 +126,13 @@ final class Mending implements AutoCloseable {
 
     Operations operations() {
         return engine.workplace().operations();
+    }
+
+    /** One transaction through the gate. */
+    <T> T sql(Function<Connection, T> block) {
+        return new Transactions((ProcessEngineConfigurationImpl)
+                        ((EngineNode) engine).processEngine().getProcessEngineConfiguration())
+                .run(block);
     }
 
     void deploy(String bpmn) {
@@ -198,14 +221,14 @@ final class Mending implements AutoCloseable {
         remarks();
     }
 
-    /** All that a witness would remark on the whole ledger. */
+    /** All that a witness would hold against the whole ledger. */
     List<String> remarks() {
         for (; judged < engine.ledger().head().size(); judged++) {
             for (Judgement found :
                     judge.judge(judged, engine.ledger().leaf(judged).publicPart())) {
                 if (found instanceof Judgement.Deviation deviation) {
                     remarks.add(deviation.reason());
-                } else if (!(found instanceof Judgement.Lawful)) {
+                } else if (!(found instanceof Judgement.Lawful || found instanceof Judgement.Recorded)) {
                     remarks.add(found.toString());
                 }
             }

@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.Operations.Ground;
+import org.chancery.engine.Seals;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
@@ -97,6 +99,15 @@ class WorkshopIT {
         page.locator(".act .primary").click();
     }
 
+    /** Confirms until this is seen. */
+    private static void confirm(String ground, String selector, String text) {
+        Patiently.until(page, () -> confirm(ground), saying(page, selector, text));
+    }
+
+    private static Locator saying(Page on, String selector, String text) {
+        return on.locator(selector, new Page.LocatorOptions().setHasText(text));
+    }
+
     /** @param route the browser's address follows what is shown a moment later */
     private void lookInEnglish(String route, String name, String shown) {
         page.waitForURL(url -> url.startsWith(office.address() + route));
@@ -123,8 +134,7 @@ class WorkshopIT {
 
         page.getByText("打印执照").click();
         page.locator("#cause-note").fill("份数填成了文字，正在逐件更正。");
-        button("保存备注").click();
-        assertThat(page.locator(".workshop .facts").first()).containsText("正在逐件更正");
+        Patiently.until(page, button("保存备注")::click, saying(page, ".workshop .facts", "正在逐件更正"));
         button("全部重试：试运行").click();
         assertThat(page.locator(".dry-count")).hasText("3");
         assertThat(page.locator("#act-title")).isFocused();
@@ -136,8 +146,7 @@ class WorkshopIT {
                 .forEach(number -> PATIENT.act(() -> engine.workplace()
                         .operations()
                         .edit(actor("admin"), number, "copies", "two", "2", Ground.WRONG_VALUE)));
-        confirm("FAULT_MENDED");
-        assertThat(page.locator(".batch-state")).hasText("已结束");
+        confirm("FAULT_MENDED", ".batch-state", "已结束");
         assertThat(page.locator("progress")).hasAttribute("value", "3");
         assertThat(page.locator(".rows tbody tr")).hasCount(1);
         assertThat(page.locator(".rows tbody tr")).containsText(numbers.getLast());
@@ -153,18 +162,15 @@ class WorkshopIT {
         page.getByText("人工处置").click();
         button("更正 bankChoice").click();
         page.locator("#value-after").fill("demo-bank-2");
-        confirm("WRONG_VALUE");
-        assertThat(page.locator(".operator-acts")).containsText("由“demo-bank-1”改为“demo-bank-2”");
+        confirm("WRONG_VALUE", ".operator-acts", "由“demo-bank-1”改为“demo-bank-2”");
 
         button("调整环节").click();
         page.locator(".ticks").first().locator("input[value=register]").check();
-        confirm("DEPARTMENT_ASKED");
-        assertThat(page.locator(".act [role=alert]")).containsText("不再经过“登记审核”");
+        confirm("DEPARTMENT_ASKED", ".act [role=alert]", "不再经过“登记审核”");
         gallery.look(page, "intervene", "zh-CN");
         button("重新开始").click();
         assertThat(page.locator("#act-title")).hasText("重新开始");
-        confirm("DEPARTMENT_ASKED");
-        assertThat(page.locator(".operator-acts tbody tr").first()).containsText("人工重新开始");
+        confirm("DEPARTMENT_ASKED", ".operator-acts tbody tr:first-child", "人工重新开始");
 
         deployWithTheRegistrarsTaskRenamed();
         page.navigate("versions");
@@ -181,8 +187,7 @@ class WorkshopIT {
         assertThat(page.locator(".act [role=alert]")).containsText("不可撤销");
         page.locator("#act-word").fill("迁移");
         gallery.look(page, "migration", "zh-CN");
-        page.locator(".act .primary").click();
-        assertThat(page.locator(".batch-progress")).containsText("已完成 1 项，共 1 项");
+        confirm("MODEL_CORRECTED", ".batch-progress", "已完成 1 项，共 1 项");
 
         assertThat(engine.cases().view(actor("founder"), number).tokens()).contains("examine");
         page.navigate("case/" + number);
@@ -195,6 +200,32 @@ class WorkshopIT {
                         .filter(Judgement.Deviation.class::isInstance))
                 .as("the restart and the migration, and nothing that followed from them")
                 .hasSize(2);
+        twoPersonsRecordTheMigration(number);
+    }
+
+    private void twoPersonsRecordTheMigration(String number) {
+        Supplier<List<Seals.Remark>> remarks =
+                () -> PATIENT.on(() -> engine.seals().of(actor("auditor"), number)).remarks();
+        page.waitForCondition(() -> remarks.get().size() == 2);
+        Page auditor = office.person("auditor");
+        auditor.navigate("batches");
+        auditor.getByText("迁移 1 个办件").click();
+        auditor.getByText("为偏离给出理由：试运行").click();
+        auditor.locator("#act-ground").selectOption("LAW_CHANGED");
+        Patiently.until(auditor, auditor.locator(".act .primary")::click, saying(auditor, "h1", "给出理由"));
+        page.waitForCondition(() -> !remarks.get().getLast().proposals().isEmpty());
+
+        Page admin = office.person("admin");
+        admin.navigate("batches");
+        admin.getByText("为 1 个办件的偏离给出理由").click();
+        admin.getByText("确认此理由：试运行").click();
+        assertThat(admin.locator(".act")).containsText("法规已变更");
+        gallery.look(admin, "batch-confirmation", "zh-CN");
+        Patiently.until(admin, admin.locator(".act .primary")::click, saying(admin, "h1", "确认"));
+        page.waitForCondition(() -> remarks.get().getLast().recorded().isPresent());
+        auditor.navigate("case/" + number);
+        assertThat(auditor.locator(".finding .ground")).hasText("法规已变更");
+        assertThat(remarks.get().getFirst().recorded()).as("the restart").isEmpty();
     }
 
     private static void deployWithTheRegistrarsTaskRenamed() {

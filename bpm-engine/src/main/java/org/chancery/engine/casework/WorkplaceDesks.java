@@ -30,6 +30,7 @@ import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.notice.Courier;
 import org.chancery.engine.notice.MissedDates;
 import org.chancery.engine.notice.NoticeDesk;
+import org.chancery.engine.operation.ClearText;
 import org.chancery.engine.operation.Deviations;
 import org.chancery.engine.operation.OperationDesk;
 import org.chancery.engine.papers.PaperDesk;
@@ -109,12 +110,13 @@ record WorkplaceDesks(
     }
 
     private Operations operations() {
-        PublicGround clear = new PublicGround(keys);
-        OperationDesk desk =
-                new OperationDesk(config, shard, engine, transactions, models.files(), (connection, files, text) -> {
-                    files.forEach(file -> clear.of(connection, file, text));
-                    return PublicGround.inForm(text);
-                }, new Deviations(seals, cases));
+        PublicGround grounds = new PublicGround(keys);
+        ClearText clear = (connection, files, text) -> {
+            files.forEach(file -> grounds.of(connection, file, text));
+            return PublicGround.inForm(text);
+        };
+        OperationDesk desk = new OperationDesk(
+                config, shard, engine, transactions, models.files(), keys, clear, new Deviations(seals, cases));
         rounds.add(desk.round());
         return desk;
     }

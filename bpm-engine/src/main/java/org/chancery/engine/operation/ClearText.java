@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.util.List;
 import org.chancery.engine.casefile.CaseFile;
 
-/** Judges a text that is to be kept in clear. */
+/** Judges whether a text names nobody, as far as a program can. */
 @FunctionalInterface
 public interface ClearText {
 

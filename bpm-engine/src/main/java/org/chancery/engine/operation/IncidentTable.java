@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -12,12 +11,11 @@ import java.util.Optional;
 import java.util.UUID;
 import org.chancery.engine.Operations.Cause;
 import org.chancery.engine.Operations.Incident;
-import org.chancery.engine.Operations.Note;
 import org.chancery.engine.Operations.Source;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.casefile.Sql;
 
-/** The engine's incidents, without their echoes in calling processes, and the notes on their causes. */
+/** The engine's incidents, without their echoes in calling processes. */
 record IncidentTable(Connection connection) {
 
     private static final String ELEMENT = "coalesce(i.FAILED_ACTIVITY_ID_, i.ACTIVITY_ID_, '')";
@@ -28,7 +26,7 @@ record IncidentTable(Connection connection) {
     /** An incident with its cause's id and its case's root process instance, which is empty before one has begun. */
     record Stuck(Incident incident, String cause, String root) {}
 
-    /** In no order. */
+    /** In no order, and without their notes. */
     List<Cause> causes() {
         return Sql.ask(
                 connection,
@@ -46,7 +44,7 @@ record IncidentTable(Connection connection) {
                         row.getLong(6),
                         row.getTimestamp(7).toInstant(),
                         row.getTimestamp(8).toInstant(),
-                        note(cause(row))));
+                        Optional.empty()));
     }
 
     Optional<Cause> cause(String id) {
@@ -109,23 +107,5 @@ record IncidentTable(Connection connection) {
             case "failedExternalTask" -> Source.WORKER;
             default -> Source.MESSAGE;
         };
-    }
-
-    private Optional<Note> note(String cause) {
-        return Sql.ask(
-                        connection,
-                        "select TEXT_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?",
-                        row -> new Note(row.getString(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))),
-                        cause)
-                .stream()
-                .findFirst();
-    }
-
-    void note(String cause, Note note) {
-        Object[] values = {note.text(), note.by(), note.at(), cause};
-        if (Sql.change(connection, "update CH_CAUSE_NOTE set TEXT_ = ?, BY_ = ?, AT_ = ? where CAUSE_ = ?", values)
-                == 0) {
-            Sql.change(connection, "insert into CH_CAUSE_NOTE (TEXT_, BY_, AT_, CAUSE_) values (?, ?, ?, ?)", values);
-        }
     }
 }

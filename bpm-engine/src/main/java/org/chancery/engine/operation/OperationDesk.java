@@ -16,6 +16,7 @@ import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.form.FormInput;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.shard.OwnShard;
+import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.ProcessEngine;
 
 /** The face of operations in one shard: each call checks its actor's role, and is one transaction. */
@@ -33,6 +34,7 @@ public final class OperationDesk implements Operations {
     private final DeployedFiles files;
     private final OpenCases cases;
     private final Incidents incidents;
+    private final Notes notes;
     private final Variables variables;
     private final Moves moves;
     private final Batches batches;
@@ -44,13 +46,15 @@ public final class OperationDesk implements Operations {
             ProcessEngine engine,
             Transactions transactions,
             DeployedFiles files,
+            PersonKeys keys,
             ClearText clear,
             Deviations deviations) {
         this.config = config;
         this.transactions = transactions;
         this.files = files;
         this.cases = new OpenCases(engine);
-        this.incidents = new Incidents(engine, clear, config.clock());
+        this.incidents = new Incidents(engine, config.clock());
+        this.notes = new Notes(transactions, keys, clear, config.clock());
         this.variables = new Variables(cases, files, new FormInput(config.checks()));
         this.moves = new Moves(cases, files);
         this.batches = new Batches(shard.name(), cases, files, config.clock());
@@ -67,7 +71,10 @@ public final class OperationDesk implements Operations {
         return read(
                 actor,
                 connection -> new IncidentTable(connection)
-                        .causes().stream().sorted(MOST_FIRST).toList());
+                        .causes().stream()
+                                .map(cause -> cause.with(notes.of(connection, cause.id())))
+                                .sorted(MOST_FIRST)
+                                .toList());
     }
 
     @Override
@@ -87,7 +94,7 @@ public final class OperationDesk implements Operations {
 
     @Override
     public void note(Actor actor, String cause, String text) {
-        change(actor, Ground.FAULT_SOUGHT, (connection, order) -> incidents.note(connection, order, cause, text));
+        notes.keep(Order.of(actor, Ground.FAULT_SOUGHT), cause, text);
     }
 
     @Override

@@ -27,7 +27,7 @@ import org.chancery.ledger.PersonKeys;
  * with their ids; then come a random nonce of 12 bytes and the ciphertext, AES-256-GCM (NIST SP 800-38D). The associated
  * data say where it belongs: moved to another row it does not open.
  */
-final class JointKey {
+public final class JointKey {
 
     private static final int NONCE = 12;
     private static final int TAG_BITS = 128;
@@ -37,7 +37,7 @@ final class JointKey {
     private final byte[] secret;
 
     /** @param keys by person id, at least one */
-    JointKey(Map<String, byte[]> keys) {
+    public JointKey(Map<String, byte[]> keys) {
         if (keys.isEmpty()) {
             throw new IllegalArgumentException("nobody's key would be known to everybody");
         }
@@ -54,7 +54,7 @@ final class JointKey {
         return text(mac(mac(secret, bytes("address " + caseNumber)), content));
     }
 
-    byte[] seal(String place, byte[] plain) {
+    public byte[] seal(String place, byte[] plain) {
         ByteArrayOutputStream sealed = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(sealed)) {
             out.writeInt(persons.size());
@@ -74,7 +74,7 @@ final class JointKey {
      * @return empty if one of its persons was erased, or their key is missing or another one, as after a restore without
      *     keys; also if it was altered or moved, which the audit names
      */
-    static Optional<byte[]> open(PersonKeys keys, String place, byte[] sealed) {
+    public static Optional<byte[]> open(PersonKeys keys, String place, byte[] sealed) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(sealed))) {
             Map<String, byte[]> found = new HashMap<>();
             for (String person : persons(in)) {

@@ -25,6 +25,7 @@ create index CH_CASE_INDEXED on CH_CASE (INDEXED_);
 
 
 -- Operations
+alter table CH_CAUSE_NOTE add column SEALED_ bytea;
 
 
 -- Notices

@@ -110,6 +110,18 @@ class ByHandIT {
         refused("operation.locked", () -> operations.edit(OPERATOR, number(), "creditCode", code, "91", WHY));
     }
 
+    @Test
+    void norIsWhatItsClockAndItsChecksHaveFound() {
+        assertThat(course().variables())
+                .filteredOn(variable -> variable.lock().isEmpty())
+                .extracting(Operations.Variable::name)
+                .contains("bankChoice")
+                .doesNotContain("promisedDue", "statutoryDue", "calendarProvisional", "nameFree", "capitalClass");
+        office.clock(office.statutory().orElseThrow().plusSeconds(60));
+        assertThat(office.fact("statutoryMissed")).contains("true");
+        refused("operation.locked", () -> operations.edit(OPERATOR, number(), "statutoryMissed", "true", "false", WHY));
+    }
+
     private static void restartLate() {
         List<Optional<Instant>> dates = List.of(office.promised(), office.statutory());
         CLOCK.move(office.statutory().orElseThrow().plusSeconds(1));

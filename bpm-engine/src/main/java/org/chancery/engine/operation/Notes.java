@@ -1,0 +1,130 @@
+package org.chancery.engine.operation;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.EngineException.NotCurrent;
+import org.chancery.engine.Operations.Cause;
+import org.chancery.engine.Operations.Note;
+import org.chancery.engine.Seals;
+import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CaseKeys;
+import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.casefile.FieldTable;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.gate.Transition;
+import org.chancery.engine.papers.JointKey;
+import org.chancery.ledger.PersonKeys;
+
+/**
+ * The table {@code CH_CAUSE_NOTE}. A note is sealed under the keys of its author and of everybody in the oldest cases of
+ * its cause, so it goes with any of them. A cause may have more cases than a key can have persons: therefore a note that
+ * quotes any of its cases is refused as well.
+ */
+record Notes(Transactions transactions, PersonKeys keys, ClearText clear, InstantSource clock) {
+
+    /** The version of the schema that has a place for what is sealed. */
+    private static final int SINCE = 3;
+
+    /** Twice as many as a screen lists. */
+    private static final int SEALING_CASES = 100;
+
+    /** Not within a transaction: a new key waits for its own quorum. */
+    void keep(Order order, String id, String text) {
+        CaseKeys held = new CaseKeys(keys);
+        held.refuseErased(order.actor().personId());
+        List<String> persons = transactions.run(connection -> persons(connection, order, id));
+        JointKey key = new JointKey(held.exist(persons) ? held.held(persons) : held.made(persons));
+        order.carryOut(transactions, connection -> {
+            Order.requireVersion(connection, SINCE);
+            Cause cause = cause(connection, id);
+            byte[] plain = fit(connection, cause, text).getBytes(StandardCharsets.UTF_8);
+            write(connection, "", key.seal(place(id), plain), order.actor().personId(), clock.instant(), id);
+            order.tell(
+                    connection,
+                    new Transition("incident-noted", clock.instant())
+                            .with("service", cause.service())
+                            .with("element", cause.element()));
+        });
+    }
+
+    private static void write(Connection connection, Object... values) {
+        String update = "update CH_CAUSE_NOTE set TEXT_ = ?, SEALED_ = ?, BY_ = ?, AT_ = ? where CAUSE_ = ?";
+        String insert = "insert into CH_CAUSE_NOTE (TEXT_, SEALED_, BY_, AT_, CAUSE_) values (?, ?, ?, ?, ?)";
+        if (Sql.change(connection, update, values) == 0) {
+            Sql.change(connection, insert, values);
+        }
+    }
+
+    /** Empty too if one of its persons was erased. Notes of before version 3 stand in clear. */
+    Optional<Note> of(Connection connection, String cause) {
+        record Row(String clear, byte[] ciphertext, String by, Instant at) {}
+        return Sql.ask(
+                        connection,
+                        "select TEXT_, SEALED_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?",
+                        row -> new Row(
+                                row.getString(1),
+                                row.getBytes(2),
+                                row.getString(3),
+                                Instant.ofEpochMilli(row.getLong(4))),
+                        cause)
+                .stream()
+                .findFirst()
+                .flatMap(row -> (row.ciphertext() == null ? Optional.of(row.clear()) : open(cause, row.ciphertext()))
+                        .map(text -> new Note(text, row.by(), row.at())));
+    }
+
+    private Optional<String> open(String cause, byte[] ciphertext) {
+        try {
+            return JointKey.open(keys, place(cause), ciphertext).map(text -> new String(text, StandardCharsets.UTF_8));
+        } catch (NotCurrent keyOnItsWay) {
+            return Optional.empty(); // what is stuck is shown all the same
+        }
+    }
+
+    private List<String> persons(Connection connection, Order order, String id) {
+        Set<String> persons = new HashSet<>(Set.of(order.actor().personId()));
+        for (CaseFile file : cases(connection, cause(connection, id), SEALING_CASES)) {
+            persons.add(file.applicant());
+            new FieldTable(connection, keys).kept(file.number()).forEach(field -> persons.add(field.personId()));
+        }
+        return persons.stream().filter(person -> !keys.erased(person)).toList();
+    }
+
+    /** In one wording for all that is wrong with it: the refusal must not tell an operator who is in a case. */
+    private String fit(Connection connection, Cause cause, String text) {
+        try {
+            return clear.of(connection, cases(connection, cause, Integer.MAX_VALUE), text);
+        } catch (InvalidInput unfit) {
+            throw new InvalidInput(List.of(new InvalidInput.Problem(
+                    "note", "operation.note", Map.of("min", Seals.SHORTEST_GROUND, "max", Seals.LONGEST_GROUND))));
+        }
+    }
+
+    private static Cause cause(Connection connection, String id) {
+        return new IncidentTable(connection)
+                .cause(id)
+                .orElseThrow(() -> new AlreadyDone("operation.not-stuck", Map.of()));
+    }
+
+    private static List<CaseFile> cases(Connection connection, Cause cause, int limit) {
+        CaseTable cases = new CaseTable(connection);
+        return new IncidentTable(connection)
+                .of(cause, limit).stream()
+                        .flatMap(incident -> cases.byNumber(incident.caseNumber()).stream())
+                        .toList();
+    }
+
+    private static String place(String cause) {
+        return "note on " + cause;
+    }
+}
