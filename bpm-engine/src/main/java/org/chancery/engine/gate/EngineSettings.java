@@ -46,6 +46,7 @@ public final class EngineSettings {
         engine.setHistory(ProcessEngineConfiguration.HISTORY_FULL);
         engine.setTransactionContextFactory(ForcedCommit::new);
         engine.setFailedJobCommandFactory(new RefusedJobs());
+        engine.setHistoryEventProducer(new NeutralJobLog());
         engine.setCommandCheckers(List.of(new DueTimers(), new AuthorizationCommandChecker()));
         engine.setExternalTaskService(new WorkerReports(models));
         engine.setRuntimeService(new Interventions(models));
