@@ -153,6 +153,8 @@ class WorkshopIT {
         lookInEnglish("batches?", "batch", ".rows tbody tr");
         page.locator(".back").click();
         assertThat(page.locator(".rows .batch-progress").first()).containsText("已完成 3 项，共 3 项");
+        page.navigate("intervene?case=" + numbers.getLast());
+        assertThat(page.locator(".operator-acts")).containsText("人工重试。剩余尝试次数由 0 改为 1");
     }
 
     @Test

@@ -26,9 +26,9 @@ import org.chancery.engine.papers.JointKey;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * The table {@code CH_CAUSE_NOTE}. A note is sealed under the keys of its author and of everybody in the oldest cases of
- * its cause, so it goes with any of them. A cause may have more cases than a key can have persons: therefore a note that
- * quotes any of its cases is refused as well.
+ * The table {@code CH_CAUSE_NOTE}. A note is sealed under the keys of its author and of everybody in the oldest
+ * cases of its cause, so it goes with any of them. A cause may have more cases than a key can have persons: therefore a
+ * note that quotes any of its cases is refused as well.
  */
 record Notes(Transactions transactions, PersonKeys keys, ClearText clear, InstantSource clock) {
 

@@ -7,7 +7,6 @@ import com.vaadin.flow.component.html.Paragraph;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Field;
@@ -18,7 +17,6 @@ import org.chancery.console.shell.Sentence;
 import org.chancery.console.shell.TermNames;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Operations;
 import org.chancery.engine.Seals;
 import org.chancery.ledger.Harmless;
 
@@ -115,10 +113,7 @@ class DeviationItem extends Div {
     }
 
     private Div ground(Seals.Proposal proposal) {
-        // a batch gives it as a code
-        boolean coded =
-                Stream.of(Operations.Ground.values()).anyMatch(one -> one.name().equals(proposal.ground()));
-        Paragraph text = new Paragraph(coded ? t("act.ground." + proposal.ground()) : Harmless.of(proposal.ground()));
+        Paragraph text = new Paragraph(Harmless.of(OperatorSteps.ground(proposal.ground(), this::t)));
         text.addClassName("ground");
         return new Div(text, new Paragraph(t("finding.given", who(proposal.by()), at(proposal.by()))));
     }

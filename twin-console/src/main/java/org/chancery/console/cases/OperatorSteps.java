@@ -3,8 +3,11 @@ package org.chancery.console.cases;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.Cases;
+import org.chancery.engine.Operations.Ground;
 
 /** Puts what a process operator did to a case into words: before, after, and on which ground. */
 record OperatorSteps(StepWords words) {
@@ -16,10 +19,17 @@ record OperatorSteps(StepWords words) {
         return TYPES.contains(step.transition());
     }
 
+    /** The ground of a deviation in words: a batch gives it as a code, a person as a text. */
+    static String ground(String given, UnaryOperator<String> translation) {
+        boolean coded = Stream.of(Ground.values()).map(Ground::name).anyMatch(given::equals);
+        return coded ? translation.apply("act.ground." + given) : given;
+    }
+
     /** What follows the name of the act. */
     String more(Cases.Step step) {
         Map<String, Object> details = step.details();
         String what = switch (step.transition()) {
+            case "retried" -> translate("trail.retried");
             case "edited" -> edited(details);
             case "course-changed", "restarted" ->
                 translate(
