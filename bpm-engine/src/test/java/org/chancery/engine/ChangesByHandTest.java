@@ -343,6 +343,10 @@ class ChangesByHandTest {
                 .containsExactly("examine", "examine");
         assertThat(operations.course(OPERATOR, number).definitionId()).startsWith("post:1");
         assertThat(office.steps(number, "version-changed").getFirst().details()).containsEntry("called", "letter");
+        office.engine.models().deploy(ANALYST, "post", Mending.files(POST.replace("Post", "Newer post")));
+        assertThat(operations.mappings(OPERATOR, Request.migration("post", 1, 2, Map.of())))
+                .extracting(Mapping::element, Mapping::cases)
+                .containsExactly(tuple("letters", 1L));
         office.complete(AMR_LI, number);
         assertThat(office.remarks()).hasSize(2).allMatch(words -> words.contains("went over by hand"));
 

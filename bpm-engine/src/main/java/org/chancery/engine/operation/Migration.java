@@ -111,7 +111,8 @@ final class Migration {
         Sql.ask(
                         connection,
                         "select e.ACT_ID_, count(distinct c.NUMBER_) from ACT_RU_EXECUTION e"
-                                + " join CH_CASE c on c.ROOT_ID_ = e.ROOT_PROC_INST_ID_ where e.PROC_DEF_ID_ = ?"
+                                + " join ACT_RU_EXECUTION p on p.ID_ = e.PROC_INST_ID_" // only this row has the root
+                                + " join CH_CASE c on c.ROOT_ID_ = p.ROOT_PROC_INST_ID_ where e.PROC_DEF_ID_ = ?"
                                 + " and e.ACT_ID_ is not null and e.IS_EVENT_SCOPE_ = false group by e.ACT_ID_",
                         row -> Map.entry(OpenCases.drawn(row.getString(1)), row.getLong(2)),
                         from)
