@@ -23,7 +23,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.Notices.Contact;
+import org.chancery.engine.Notices.Delivery;
 import org.chancery.engine.Operations.Batch;
 import org.chancery.engine.Operations.DryRun;
 import org.chancery.engine.Operations.Ground;
@@ -33,12 +36,13 @@ import org.chancery.engine.casework.Workbench;
 import org.chancery.ledger.Entry;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Quorum;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.persistence.entity.JobEntity;
 import org.operaton.bpm.engine.runtime.Job;
 
-/** Jobs, timers, escalations and batches run at the leader alone; the next one takes up what a dead one held. */
+/** Jobs, timers, escalations, batches and mail run at the leader alone; the next one takes up what a dead one held. */
 class JobFailoverIT extends OnThreeNodes {
 
     private static final String BPMN = """
@@ -71,11 +75,17 @@ class JobFailoverIT extends OnThreeNodes {
     private static final String FORM = """
             {"id":"apply","components":[{"type":"textfield","key":"company","properties":{"privacy":"public"}}]}""";
 
+    /** As many as a leader hands over at once. */
+    private static final int A_TRIP = 16;
+
     private record Blocked(int node, String caseNumber) {}
 
     private final Set<Blocked> blocked = ConcurrentHashMap.newKeySet();
     private final AtomicInteger suspended = new AtomicInteger();
     private final CompletableFuture<Integer> inTheMiddle = new CompletableFuture<>();
+    private final TrialPost post = new TrialPost();
+    private final Actor stuck = Permit.newcomer();
+    private final Actor waiting = Permit.newcomer();
 
     @Override
     void start(int node) {
@@ -87,6 +97,7 @@ class JobFailoverIT extends OnThreeNodes {
                         "timer.bpmn", BPMN.formatted("timer", TIMER),
                         "clocked.bpmn", BPMN.formatted("clocked", CLOCKED),
                         "wait.bpmn", BPMN.formatted("wait", WAIT),
+                        "plain.bpmn", BPMN.formatted("plain", "<task id=\"later\"/>"),
                         "apply.form", FORM),
                 Map.of(
                         "work", context -> work(node, quorum.ledger(), context),
@@ -94,8 +105,9 @@ class JobFailoverIT extends OnThreeNodes {
                 Optional.of(new DaysOfASecond()));
         EngineConfig.Database database =
                 new EngineConfig.Database.H2(folder(node).resolve("engine"));
-        EngineConfig config =
-                new EngineConfig("engine-" + node, database, Clock.systemUTC(), List.of(bundle), Map.of(), true);
+        EngineConfig config = new EngineConfig(
+                        "engine-" + node, database, Clock.systemUTC(), List.of(bundle), Map.of(), true)
+                .notifying(List.of(post.channel("mail")));
         Ledger ledger = stalling(node, quorum.ledger());
         nodes.put(node, new Node(quorum, ShardedEngine.start(config, ledger, quorum.personKeys())));
     }
@@ -143,8 +155,9 @@ class JobFailoverIT extends OnThreeNodes {
     }
 
     @Test
-    void aLockedJobATimerAndAnEscalationTakeEffectOnceUnderTheNextLeader() throws Exception {
+    void aLockedJobATimerAnEscalationAndNoticesTakeEffectOnceUnderTheNextLeader() throws Exception {
         String toldBefore = late("ash");
+        holdUpTheMail();
         String job = Moving.file(engine(1), FOUNDER, "job", Map.of("company", "oak"));
         holderOf(job);
         await(
@@ -164,6 +177,7 @@ class JobFailoverIT extends OnThreeNodes {
                                 engine(node).catchUp(PATIENCE) && jobs(node).isEmpty()));
         awaitOneExecutor();
         awaitEscalated(late("fir")); // the new leader has gone round, and the longest due come first
+        whatWaitedLeavesOnceAndWhatMayHaveLeftNeverAgain();
         for (int node : nodes.keySet()) {
             ShardedEngine engine = engine(node);
             for (String number : List.of(job, timer)) {
@@ -234,6 +248,51 @@ class JobFailoverIT extends OnThreeNodes {
                 .filter(step -> step.transition().equals("clock-escalated"))
                 .map(step -> step.details().get("limit"))
                 .toList();
+    }
+
+    @AfterEach
+    void letGo() {
+        post.close();
+    }
+
+    /** The channel hangs at one notice, and more than a trip waits behind it. */
+    private void holdUpTheMail() throws InterruptedException {
+        reach(stuck, "stuck");
+        reach(waiting, "waiting");
+        Moving.file(engine(1), stuck, "plain", Map.of("company", "birch"));
+        await("a trip that hangs", () -> mails(stuck).containsValue(Delivery.UNCONFIRMED));
+        for (int filed = 0; filed <= A_TRIP; filed++) {
+            Moving.file(engine(1), waiting, "plain", Map.of("company", "fir " + filed));
+        }
+    }
+
+    /** A further election, as a slow machine may hold, can cost one trip: what it costs is marked unconfirmed. */
+    private void whatWaitedLeavesOnceAndWhatMayHaveLeftNeverAgain() throws InterruptedException {
+        await("all are taken", () -> !mails(waiting).containsValue(Delivery.WAITING));
+        await("some have left", () -> mails(waiting).containsValue(Delivery.SENT));
+        assertThat(mails(waiting)).hasSize(A_TRIP + 1).doesNotContainValue(Delivery.NOT_SENT);
+        assertThat(mails(stuck).values()).containsExactly(Delivery.UNCONFIRMED);
+        for (Actor applicant : List.of(stuck, waiting)) {
+            mails(applicant)
+                    .forEach((number, state) ->
+                            assertThat(post.handed(number)).hasSizeBetween(state == Delivery.SENT ? 1 : 0, 1));
+        }
+    }
+
+    /** At a standby. Their first case ends at once, so nothing is sent of it. */
+    private void reach(Actor applicant, String name) throws InterruptedException {
+        Engine standby = standbys().getFirst();
+        Moving.file(standby, applicant, "plain", Map.of("company", name));
+        Contact contact = new Contact("mail", name + "@example.org", "en");
+        Moving.PATIENT.act(() -> post.reach(standby.workplace().notices(), applicant, contact));
+    }
+
+    /** By case. */
+    private Map<String, Delivery> mails(Actor applicant) {
+        return nodes.values().iterator().next().engine().workplace().notices().list(applicant, Notices.MOST).stream()
+                .filter(notice -> !notice.deliveries().isEmpty())
+                .collect(Collectors.toMap(
+                        Notices.Notice::caseNumber, notice -> notice.deliveries().get("mail")));
     }
 
     /** The leader, once the job of this case is blocked there. */

@@ -68,6 +68,7 @@ final class TrialPost implements AutoCloseable {
 
     /** Gives an address and confirms it. */
     void reach(Notices notices, Actor applicant, Contact to) {
+        codes.remove(to); // of an attempt whose outcome was not known
         notices.offer(applicant, to);
         notices.confirm(applicant, to.channel(), code(to));
     }

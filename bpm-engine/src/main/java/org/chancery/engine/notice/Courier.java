@@ -37,8 +37,11 @@ public final class Courier implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Courier.class);
 
-    /** Sent side by side; so many can be left unconfirmed by a leader that dies. */
-    private static final int A_TRIP = 8;
+    /**
+     * Sent side by side; so many can be left unconfirmed by a leader that dies. With fewer, a server that takes a second
+     * over each would need more than a minute for 500.
+     */
+    private static final int A_TRIP = 16;
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
