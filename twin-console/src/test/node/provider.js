@@ -32,14 +32,27 @@ console.log(`at ${issuer}`);
 const [back] = await once(input, 'line');
 
 const provider = new Provider(issuer, {
-  clients: [{ client_id: 'chancery', client_secret: 'only for this test', redirect_uris: [back] }],
+  clients: [
+    {
+      client_id: 'chancery',
+      client_secret: 'only for this test',
+      redirect_uris: [back],
+      post_logout_redirect_uris: [new URL('/login', back).href],
+    },
+  ],
   jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
   pkce: { required: () => true },
   claims: { openid: ['sub'], profile: ['name', 'preferred_username', 'realm_access', 'resource_access', 'groups'] },
   conformIdTokenClaims: false, // as Keycloak, it puts them into the ID token
-  features: { devInteractions: { enabled: false } },
+  features: { devInteractions: { enabled: false }, rpInitiatedLogout: { logoutSource } },
   findAccount: (context, sub) => ({ accountId: sub, claims: () => ({ sub, ...people[sub] }) }),
 });
+
+// Its own page would fetch fonts from elsewhere.
+function logoutSource(context, form) {
+  const button = '<button form="op.logoutForm" name="logout" value="yes">Leave</button>';
+  context.body = `<!doctype html><link rel="icon" href="data:,">${form}${button}`;
+}
 
 async function ask(request, response) {
   if (request.method === 'GET') {

@@ -132,9 +132,14 @@ class WaysInIT {
                 .atMost(Duration.ofMillis((long) Patiently.MILLIS))
                 .until(() -> duties.chart(actor("admin")).toString().contains(aygul));
 
-        signOut(page);
-        page.locator("#with-provider").click();
+        assertThat(signOutAtTheProvider(page)).as("her token stayed behind").doesNotContain("id_token_hint");
+        String asking = page.waitForRequest(
+                        request -> request.url().startsWith(issuer),
+                        () -> page.locator("#with-provider").click())
+                .url();
         assertThat(page.locator("input[name=who]")).isVisible(); // the next one at this counter is asked
+        page.navigate(asking.replaceAll("&(prompt|max_age)=[^&]*", "")); // also under single sign-on
+        assertThat(page.locator("input[name=who]")).isVisible();
         page.navigate(returns.getFirst()); // her way back, a second time
         assertThat(page.locator(".notice")).containsText("无法确认");
 
@@ -154,6 +159,17 @@ class WaysInIT {
         auditor.locator(".filters a:has-text('Failures only')").click();
         assertThat(auditor).hasURL(Pattern.compile("failures=only"));
         assertThat(auditor.locator(".empty")).isVisible();
+        assertThat(signOutAtTheProvider(auditor)).contains("id_token_hint");
+    }
+
+    /** @return the address at which the provider was asked to forget the person */
+    private static String signOutAtTheProvider(Page page) {
+        page.locator(".masthead-right > .bare").click();
+        assertThat(page.locator("button[name=logout]")).isVisible();
+        String asked = page.url();
+        page.locator("button[name=logout]").click();
+        assertThat(page.locator("#with-passkey")).isVisible();
+        return asked;
     }
 
     private static void atTheProvider(Page page, String who) {
@@ -212,9 +228,16 @@ class WaysInIT {
         page.navigate("account");
         assertThat(page.locator("#passkeys tbody")).not().containsText("尚未使用");
         gallery.look(page, "account", "zh-CN");
-        page.getByLabel("移除办公电脑").click();
-        assertThat(page.locator("#passkeys")).containsText("您还没有通行密钥");
-        signOut(page);
+        page.navigate("about:blank"); // or it would leave for the log-in page at a moment of its own
+        Page desk = office.person("auditor");
+        desk.navigate("account");
+        assertThat(desk.locator("#sessions tbody tr")).hasCount(2);
+        Patiently.until(desk, () -> desk.getByLabel("移除办公电脑").click(), desk.getByText("您还没有通行密钥"));
+        isOut(page);
+        recorded(Way.PASSKEY, Outcome.ENDED);
+        desk.reload();
+        assertThat(desk.locator("#sessions tbody tr")).hasCount(1); // that of the password goes on
+        page.navigate("login");
         page.locator("#with-passkey").click();
         assertThat(page.locator(".notice")).containsText("该通行密钥未被接受");
     }

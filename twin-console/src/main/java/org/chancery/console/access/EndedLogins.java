@@ -20,15 +20,15 @@ final class EndedLogins {
 
     private final Map<UUID, Instant> ended = new ConcurrentHashMap<>();
     private final OtherNodes others;
-    private final Predicate<UUID> recorded;
+    private final Predicate<LoginTicket> recorded;
     private final Clock clock;
     private final Duration lifetime;
 
     /**
-     * @param recorded whether the audit tells of its end
+     * @param recorded whether the audit tells of its end, or its passkey was removed
      * @param lifetime of a ticket without an act
      */
-    EndedLogins(OtherNodes others, Predicate<UUID> recorded, Clock clock, Duration lifetime) {
+    EndedLogins(OtherNodes others, Predicate<LoginTicket> recorded, Clock clock, Duration lifetime) {
         this.others = others;
         this.recorded = recorded;
         this.clock = clock;
@@ -46,8 +46,8 @@ final class EndedLogins {
     }
 
     /** Asks the database too. */
-    boolean hasOnRecord(UUID login) {
-        return has(login) || recorded.test(login);
+    boolean hasOnRecord(LoginTicket ticket) {
+        return has(ticket.login()) || recorded.test(ticket);
     }
 
     /** @return whether that is news here */

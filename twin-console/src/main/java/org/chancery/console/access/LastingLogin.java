@@ -118,7 +118,7 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
      */
     void begin(SignedIn person, Optional<Use> use, HttpServletRequest request, HttpServletResponse response) {
         endShown(request);
-        LoginTicket ticket = tickets.issue(person);
+        LoginTicket ticket = tickets.issue(person, use.map(Use::passkey));
         journal.came(person, ClientNetwork.of(request), ticket.login(), use);
         hand(ticket, person, request, response);
         makeRoom(ticket, person);

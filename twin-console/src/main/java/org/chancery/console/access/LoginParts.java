@@ -3,7 +3,6 @@ package org.chancery.console.access;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.UUID;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Logins;
@@ -76,16 +75,19 @@ class LoginParts {
                 engine.ledger().cipher(),
                 accounts,
                 new Guests(settings.provider()),
-                new EndedLogins(others, login -> hasEnded(logins, login), clock, idle),
+                new EndedLogins(others, ticket -> hasEnded(logins, ticket), clock, idle),
                 clock,
                 new LoginTickets.Limits(idle, settings.longest()),
                 environment.acceptsProfiles(Profiles.of("demo")));
     }
 
     /** Without its database a node goes by what the others told it, and shows nothing but why it cannot serve. */
-    private static boolean hasEnded(Logins logins, UUID login) {
+    private static boolean hasEnded(Logins logins, LoginTicket ticket) {
         try {
-            return logins.hasEnded(login.toString());
+            return logins.hasEnded(ticket.login().toString())
+                    || ticket.passkey()
+                            .filter(id -> logins.passkey(id).isEmpty())
+                            .isPresent();
         } catch (EngineException unreadable) {
             return false;
         }
@@ -107,7 +109,7 @@ class LoginParts {
     }
 
     @Bean
-    Passkeys passkeys(Engine engine, Accounts accounts, LoginTickets tickets, Clock clock) {
-        return new Passkeys(engine.workplace().logins(), accounts, tickets, clock);
+    Passkeys passkeys(Engine engine, Accounts accounts, LoginTickets tickets, OpenLogins open, Clock clock) {
+        return new Passkeys(engine.workplace().logins(), accounts, tickets, open, clock);
     }
 }

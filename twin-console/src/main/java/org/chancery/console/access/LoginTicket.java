@@ -2,6 +2,7 @@ package org.chancery.console.access;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
@@ -14,7 +15,8 @@ import org.chancery.ledger.LedgerException;
  * nobody else can read or make it.
  *
  * @param login names this log-in, through whatever nodes it goes
- * @param account digest of what the log-in rested on, see {@link LoginTickets}
+ * @param account digest of what the log-in rested on, see {@link LoginTickets}, and after a space the id of its passkey:
+ *     a release that would not look whether that was removed takes no such ticket
  * @param active when the person last did something, to the minute
  * @param began when they signed in
  * @param guest their whole account if they are one of the {@link Guests}, else empty
@@ -23,6 +25,16 @@ record LoginTicket(UUID login, String username, String account, Instant active, 
 
     /** Stands where parts of records have their record's id, so that neither passes for the other. */
     private static final UUID PLACE = UUID.nameUUIDFromBytes("chancery log-in".getBytes(StandardCharsets.UTF_8));
+
+    /** What of its account it rested on. */
+    String basis() {
+        return account.split(" ")[0];
+    }
+
+    /** The id of the one with which it began. */
+    Optional<String> passkey() {
+        return Arrays.stream(account.split(" ")).skip(1).findFirst();
+    }
 
     String sealed(GroupCipher cipher) {
         String text = String.join(

@@ -9,7 +9,7 @@ import org.chancery.ledger.GroupCipher;
 
 /**
  * Issues tickets to who is signed in, and says whom one still lets in: nobody who could not sign in with the password of
- * then. It ends with the account, with its password, with the log-in, when the person did nothing for as long as a session
+ * then. It ends with the account, with its password or passkey, with the log-in, when the person did nothing for as long as a session
  * lasts, and after the longest that one may. Of a {@linkplain Guests guest} it holds the account itself, and ends when the
  * provider's settings change.
  */
@@ -61,12 +61,17 @@ final class LoginTickets {
         return identities;
     }
 
-    /** For a person who has just signed in. */
-    LoginTicket issue(SignedIn person) {
+    /**
+     * For a person who has just signed in.
+     *
+     * @param passkey the id of the one with which they did
+     */
+    LoginTicket issue(SignedIn person, Optional<String> passkey) {
         Account account = person.account();
         Instant now = clock.instant();
         String guest = person.isGuest() ? Guests.written(account) : "";
-        return new LoginTicket(UUID.randomUUID(), account.username(), basis(account), now, now, person.way(), guest);
+        String basis = basis(account) + passkey.map(id -> " " + id).orElse("");
+        return new LoginTicket(UUID.randomUUID(), account.username(), basis, now, now, person.way(), guest);
     }
 
     /** For one who has just done something. */
@@ -102,9 +107,9 @@ final class LoginTickets {
         return ended(ticket.login()) || isOld(ticket, limits.idle().plus(RENEWAL));
     }
 
-    /** Whether the audit tells of an end that this node did not hear of. Asked only when a renewal is due. */
+    /** Whether the ledger tells of an end that this node did not hear of. Asked only when a renewal is due. */
     boolean endedUnheard(LoginTicket ticket) {
-        return ticket.active().plus(RENEWAL).isBefore(clock.instant()) && ended.hasOnRecord(ticket.login());
+        return ticket.active().plus(RENEWAL).isBefore(clock.instant()) && ended.hasOnRecord(ticket);
     }
 
     private boolean isOld(LoginTicket ticket, Duration idle) {
@@ -116,8 +121,8 @@ final class LoginTickets {
     Optional<Account> account(LoginTicket ticket) {
         boolean timely = !isOld(ticket, limits.idle())
                 && ticket.active().isBefore(clock.instant().plus(AHEAD));
-        return timely && !ended.hasOnRecord(ticket.login())
-                ? named(ticket).filter(account -> restsOn(account, ticket.account()))
+        return timely && !ended.hasOnRecord(ticket)
+                ? named(ticket).filter(account -> restsOn(account, ticket.basis()))
                 : Optional.empty();
     }
 

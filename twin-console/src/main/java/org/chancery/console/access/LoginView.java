@@ -49,6 +49,7 @@ public class LoginView extends Screen implements BeforeEnterObserver {
         PROVIDER_AWAY,
         PROVIDER_REFUSED,
         NOT_LINKED,
+        PROVIDER_NOT_TOLD,
         NO_GRANT
     }
 

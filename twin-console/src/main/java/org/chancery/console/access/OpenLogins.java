@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,11 +36,19 @@ public final class OpenLogins {
     private final LoginJournal journal;
     private final int atOnce;
 
-    /** @param active to the minute */
-    record Open(UUID login, String person, Way way, String network, Instant began, Instant active) {
+    /**
+     * @param active to the minute
+     * @param passkey the id of the one with which it began, or empty
+     */
+    record Open(UUID login, String person, Way way, String network, Instant began, Instant active, String passkey) {
+
+        Open {
+            passkey = Objects.toString(passkey, ""); // a node of the last release tells of none
+        }
 
         static Open of(LoginTicket ticket, String person, String network) {
-            return new Open(ticket.login(), person, ticket.way(), network, ticket.began(), ticket.active());
+            String passkey = ticket.passkey().orElse("");
+            return new Open(ticket.login(), person, ticket.way(), network, ticket.began(), ticket.active(), passkey);
         }
     }
 

@@ -131,7 +131,9 @@ class OwnPasskeys extends Section {
 
     private void remove(Passkey passkey) {
         change(() -> {
-            passkeys.remove(person, passkey);
+            if (passkeys.remove(person, passkey).stream().anyMatch(OwnSessions::isThis)) {
+                getUI().ifPresent(ui -> ui.getPage().reload()); // which leads to the log-in
+            }
             return new Notice(
                     Notice.Kind.DONE, getTranslation("passkeys.removed"), getTranslation("passkeys.removed.text"));
         });

@@ -85,7 +85,7 @@ class OwnSessions extends Section {
         return button;
     }
 
-    private static boolean isThis(Open session) {
+    static boolean isThis(Open session) {
         return VaadinSession.getCurrent().getSession().getAttribute(LastingLogin.TICKET) instanceof LoginTicket own
                 && own.login().equals(session.login());
     }

@@ -5,8 +5,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.console.access.OpenLogins.Open;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Logins;
+import org.chancery.engine.Logins.Outcome;
 import org.chancery.engine.Logins.Passkey;
 import org.chancery.engine.Logins.Use;
 import org.springframework.util.function.SingletonSupplier;
@@ -24,6 +26,7 @@ public final class Passkeys {
     private final Logins logins;
     private final Accounts accounts;
     private final LoginTickets tickets;
+    private final OpenLogins open;
     private final Clock clock;
 
     /** Made when first needed, so that the console is ready sooner. */
@@ -42,10 +45,11 @@ public final class Passkeys {
         static final Attempt NOBODYS = new Attempt(Optional.empty(), Optional.empty());
     }
 
-    Passkeys(Logins logins, Accounts accounts, LoginTickets tickets, Clock clock) {
+    Passkeys(Logins logins, Accounts accounts, LoginTickets tickets, OpenLogins open, Clock clock) {
         this.logins = logins;
         this.accounts = accounts;
         this.tickets = tickets;
+        this.open = open;
         this.clock = clock;
     }
 
@@ -124,8 +128,18 @@ public final class Passkeys {
         return logins.passkeys(person.actor());
     }
 
-    void remove(Account person, Passkey passkey) {
+    /**
+     * And ends the sessions that began with it. One whose node does not answer ends when a node next looks at its ticket.
+     *
+     * @return those that were ended
+     */
+    List<Open> remove(Account person, Passkey passkey) {
         logins.removePasskey(person.actor(), passkey.id());
+        List<Open> its = open.of(person.personId()).stream()
+                .filter(session -> session.passkey().equals(passkey.id()))
+                .toList();
+        its.forEach(session -> open.end(session, Outcome.ENDED));
+        return its;
     }
 
     /** Whether it still lets its person in. */

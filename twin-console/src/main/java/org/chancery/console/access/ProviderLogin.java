@@ -76,6 +76,11 @@ final class ProviderLogin extends OncePerRequestFilter {
         }
     }
 
+    /** The way out of the same provider. */
+    ProviderLogout logout() {
+        return new ProviderLogout(provider);
+    }
+
     /** With {@code max_age} the token must say when the person was asked (Core §3.1.2.1). */
     private void askAgain(OAuth2AuthorizationRequest.Builder question) {
         question.additionalParameters(Map.of("prompt", "login", "max_age", "0"));
@@ -134,7 +139,8 @@ final class ProviderLogin extends OncePerRequestFilter {
         Optional<OidcUser> vouched = vouched(request, response);
         Optional<Account> account = vouched.flatMap(user -> identities.account(user.getSubject(), user.getClaims()));
         if (account.isPresent()) {
-            lasting.admit(new SignedIn(account.get(), Way.PROVIDER), Optional.empty(), request, response);
+            String token = vouched.get().getIdToken().getTokenValue();
+            lasting.admit(new SignedIn(account.get(), Way.PROVIDER, token), Optional.empty(), request, response);
             return;
         }
         String person = vouched.map(user -> identities.guests().pseudonym(user.getSubject()))

@@ -150,19 +150,20 @@ public class SecurityRules {
         LoginJournal journal = failed.journal();
         // no bean of its own, which would stand before everything that is served
         LastingLogin lasting = new LastingLogin(tickets, open, journal, () -> engine.catchUp(CATCH_UP));
-        if (settings.provider().isSet()) {
-            http.addFilterBefore(
-                    new ProviderLogin(settings.provider(), tickets.identities(), lasting, journal, clock), CsrfFilter.class);
-        }
+        Optional<ProviderLogin> provider = Optional.of(settings.provider())
+                .filter(LoginSettings.Provider::isSet)
+                .map(set -> new ProviderLogin(set, tickets.identities(), lasting, journal, clock));
+        provider.ifPresent(door -> http.addFilterBefore(door, CsrfFilter.class));
         return http.addFilterBefore(lasting, AnonymousAuthenticationFilter.class)
                 .addFilterBefore(new PasskeyLogin(passkeys, lasting, journal), CsrfFilter.class)
                 .authorizeHttpRequests(
                         rules -> rules.requestMatchers("/receipts/**").authenticated())
-                .with(
-                        VaadinSecurityConfigurer.vaadin(),
-                        console -> console.loginView(LoginView.class)
-                                .addLogoutHandler(lasting)
-                                .anyRequest(AuthorizeHttpRequestsConfigurer.AuthorizedUrl::authenticated))
+                .with(VaadinSecurityConfigurer.vaadin(), console -> {
+                    console.loginView(LoginView.class)
+                            .addLogoutHandler(lasting)
+                            .anyRequest(AuthorizeHttpRequestsConfigurer.AuthorizedUrl::authenticated);
+                    provider.map(ProviderLogin::logout).ifPresent(console::logoutSuccessHandler);
+                })
                 .formLogin(form -> form.failureHandler((request, response, reason) -> {
                     failed.note(Way.PASSWORD, reason, request);
                     refused(request, response, reason);

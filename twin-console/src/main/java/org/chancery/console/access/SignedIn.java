@@ -17,6 +17,7 @@ public final class SignedIn implements UserDetails {
 
     private final transient Account account;
     private final Way way;
+    private final transient String idToken;
 
     /** By their password. */
     SignedIn(Account account) {
@@ -24,8 +25,18 @@ public final class SignedIn implements UserDetails {
     }
 
     SignedIn(Account account, Way way) {
+        this(account, way, "");
+    }
+
+    /** @param idToken with which a provider vouched for them; it stays with this node's session */
+    SignedIn(Account account, Way way, String idToken) {
         this.account = account;
         this.way = way;
+        this.idToken = idToken;
+    }
+
+    Optional<String> idToken() {
+        return Optional.of(idToken).filter(token -> !token.isEmpty());
     }
 
     Way way() {

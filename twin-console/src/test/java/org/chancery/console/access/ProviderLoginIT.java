@@ -98,10 +98,10 @@ class ProviderLoginIT {
         OtherNodes none = new OtherNodes(Optional.empty(), List::of);
         Duration idle = Duration.ofMinutes(30);
         LoginTickets tickets = new LoginTickets(
-                new LastingLoginTest.Sealed(),
+                new AtTwoNodes.Sealed(),
                 new Accounts(folder),
                 new Guests(settings),
-                new EndedLogins(none, login -> false, clock, idle),
+                new EndedLogins(none, ticket -> false, clock, idle),
                 clock,
                 new LoginTickets.Limits(idle, idle),
                 false);
