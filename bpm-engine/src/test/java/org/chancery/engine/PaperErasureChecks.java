@@ -100,8 +100,9 @@ abstract class PaperErasureChecks extends InOneCase {
         papers.attachAbout(applicant, number, "card.pdf", PDF, Set.of(Party.NEWCOMER));
         papers.attach(applicant, number, "unsaid.pdf", PDF);
         papers.attachAbout(applicant, number, "lease.pdf", PDF, Set.of(Party.APPLICANT));
-        Map<String, Object> form = Map.of("plans", "改做酸奶", "holders", List.of(Map.of("name", "新来的股东")));
-        engine.tasks().complete(applicant, task(applicant), form);
+        // the others stay: an emptied place would be erased too, and take along what is about everybody
+        var holders = List.of(Map.of("name", "李云杉"), Map.of("name", "王胡杨"), Map.of("name", "新来的股东"));
+        engine.tasks().complete(applicant, task(applicant), Map.of("plans", "改做酸奶", "holders", holders));
 
         erase(subject("holders[2]"));
 
