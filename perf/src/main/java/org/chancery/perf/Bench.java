@@ -14,6 +14,7 @@ import org.chancery.perf.gate.RecordBench;
 import org.chancery.perf.history.HistoriesBench;
 import org.chancery.perf.inbox.InboxBench;
 import org.chancery.perf.ledger.LedgerBench;
+import org.chancery.perf.notices.NoticesBench;
 
 /** Entry point of {@code ./chancery bench NAME}. */
 public final class Bench {
@@ -36,11 +37,12 @@ public final class Bench {
             case "shards" -> ShardsBench.run(rest);
             case "histories" -> HistoriesBench.run(rest);
             case "inbox" -> InboxBench.run(rest);
+            case "notices" -> NoticesBench.run(rest);
             case "ledger" -> LedgerBench.run(rest);
             default -> {
                 System.err.println("There is no bench '" + name
                         + "'; there are: gate, records, faults, survive, failover, rolling, restart, cluster, shards,"
-                        + " delivery, histories, inbox, ledger");
+                        + " delivery, histories, inbox, notices, ledger");
                 System.exit(2);
             }
         }

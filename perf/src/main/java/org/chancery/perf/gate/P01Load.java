@@ -104,7 +104,8 @@ public final class P01Load {
                 Map.of("bankOutcome", "approve", "bankNumber", "YY-2026-" + own));
     }
 
-    private static Actor founder(int client) {
+    /** Who files for this client. */
+    public static Actor founder(int client) {
         return new Actor("p-founder-" + client, "public", Set.of(Actor.Role.APPLICANT), Set.of());
     }
 

@@ -1,0 +1,2 @@
+/** How soon an applicant is told. */
+package org.chancery.perf.notices;
