@@ -90,8 +90,7 @@ class KeyboardDayIT {
         keys.press("Control+Alt+p").tabTo("#document-file");
         page.waitForFileChooser(() -> page.keyboard().press("Space"))
                 .setFiles(new FilePayload("lease.pdf", "application/pdf", "%PDF-1.7 lease".getBytes(US_ASCII)));
-        keys.tabTo("chancery-upload button");
-        Patiently.until(page, () -> page.keyboard().press("Enter"), page.locator(".documents .papers a"));
+        keys.enter("chancery-upload button", ".documents .papers a:text('lease.pdf')");
     }
 
     /** She forgets the decision first, and the summary of errors leads her to it. */
