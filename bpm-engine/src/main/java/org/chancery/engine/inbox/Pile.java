@@ -14,7 +14,7 @@ import org.chancery.engine.inbox.OpenTask.Kind;
 
 /**
  * Some tasks of one kind. They never change, so what many ask of them is worked out once and kept side by side: to reach
- * for each of 100,000 tasks in memory takes ten times as long. Thread-safe; at worst two work out the same.
+ * for each of 100,000 tasks in memory takes many times as long. Thread-safe; at worst two work out the same.
  */
 final class Pile {
 
