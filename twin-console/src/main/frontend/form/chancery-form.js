@@ -44,8 +44,11 @@ class ChanceryForm extends HTMLElement {
     this.typed = typed;
     if (!typed.isEmpty) this.sayRestored();
     await this.form.importSchema(schema, { ...data, ...typed.values });
+    // form-js also tells of the blanks and defaults that it begins with; nobody typed those.
+    const begun = JSON.stringify(this.form._getState().data);
     this.form.on('changed', (change) => {
-      if (this.isConnected) typed.keep(change.data);
+      const untouched = typed.isEmpty && JSON.stringify(change.data) === begun;
+      if (this.isConnected && !untouched) typed.keep(change.data);
     });
   }
 

@@ -219,8 +219,11 @@ class ScreensIT {
         page.locator(".services a").first().waitFor();
         gallery.look(page, "services", language);
         page.navigate("apply/form/est");
-        FormJs form = new FormJs(page);
+        new FormJs(page);
         gallery.look(page, "apply", language);
+        page.reload();
+        FormJs form = new FormJs(page);
+        assertThat(page.locator("chancery-form > .hint")).hasCount(0); // nothing was typed, so nothing is back
         form.text("legalRepId", "650102199003074517").send();
         page.locator(".error-summary").waitFor();
         gallery.look(page, "apply-wrong", language);
