@@ -17,6 +17,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.chancery.CommandRun;
 import org.chancery.JoinCommand;
@@ -161,9 +163,7 @@ class ClusterIT {
         List<Integer> standbys = lead.standbys();
         String task = "/task/" + awaitFreeTask(standbys.getFirst());
 
-        HttpResponse<String> claimed = answer(rest(standbys.getFirst(), "registrar", task + "/claim")
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString("{}")));
+        HttpResponse<String> claimed = answer(post(standbys.getFirst(), "registrar", task + "/claim", "{}"));
         String entry = claimed.headers()
                 .firstValue("Chancery-Leaf")
                 .or(() -> claimed.headers().firstValue("Chancery-Shows")) // a repeated claim writes nothing
@@ -174,6 +174,59 @@ class ClusterIT {
         assertThat(JSON.readTree(read.body()).hasNonNull("assignee"))
                 .as(read.body())
                 .isTrue();
+    }
+
+    /** Both wait for longer than a standby lets its leader be silent before it looks whether that still leads. */
+    @Test
+    @Order(2)
+    void aWorkerWaitsAtOneStandbyForWhatIsFiledAtTheOther() throws Exception {
+        cluster.awaitNode(1);
+        List<Integer> standbys = lead.standbys();
+        int node = standbys.getFirst();
+        String part = "--b\r\nContent-Disposition: form-data; name=\"%1$s\"; filename=\"%1$s\"\r\n\r\n%2$s\r\n";
+        String model = part.formatted("polled.bpmn", WorkersIT.BPMN) + part.formatted("polled.form", WorkersIT.FORM)
+                + "--b\r\nContent-Disposition: form-data; name=\"deployment-name\"\r\n\r\npay\r\n--b--\r\n";
+        answer(rest(node, "analyst", "/deployment/create")
+                .header("Content-Type", "multipart/form-data; boundary=b")
+                .POST(HttpRequest.BodyPublishers.ofString(model.replace("CLIENT", "polled"))));
+        FutureTask<JsonNode> work = new FutureTask<>(() -> {
+            JsonNode found;
+            do {
+                found = fetched(node, "it-polled", 30_000);
+            } while (found.isEmpty());
+            return found.get(0);
+        });
+        Thread.startVirtualThread(work);
+        try {
+            long begun = System.nanoTime();
+            assertThat(fetched(node, "it-idle", 4_500).isEmpty()).isTrue();
+            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(4_400));
+
+            String values = "{\"variables\":{\"company\":{\"value\":\"Altai\",\"type\":\"String\"}}}";
+            answer(post(standbys.getLast(), "founder", "/process-definition/key/polled/start", values)
+                    .header("Idempotency-Key", "polled"));
+
+            JsonNode task = work.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            assertThat(task.at("/variables/company/value").asString()).isEqualTo("Altai");
+            assertThat(task.path("workerId").asString()).contains("patient");
+        } finally {
+            work.cancel(true);
+        }
+    }
+
+    /** The lock is short, since an election may lose the answer that tells of it. */
+    private static JsonNode fetched(int node, String topic, int millis) throws Exception {
+        String asked = """
+                {"workerId":"patient","maxTasks":1,"asyncResponseTimeout":%d,
+                 "topics":[{"topicName":"%s","lockDuration":10000}]}""".formatted(millis, topic);
+        return JSON.readTree(answer(post(node, LocalCluster.WORKER, "/external-task/fetchAndLock", asked))
+                .body());
+    }
+
+    private static HttpRequest.Builder post(int node, String person, String path, String json) {
+        return rest(node, person, path)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json));
     }
 
     private static String awaitFreeTask(int node) throws Exception {

@@ -1,6 +1,7 @@
 package org.chancery.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -10,20 +11,28 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.chancery.Application;
 import org.chancery.ClusterCommand;
+import org.chancery.console.access.Account;
+import org.chancery.console.access.Accounts;
+import org.chancery.ledger.Cluster;
 
 /** {@code ./chancery cluster N} as its user has it: processes, and ports that lie beside each other. */
 final class LocalCluster implements AutoCloseable {
+
+    /** The account that fetches the topics {@code it-…}. */
+    static final String WORKER = "payer";
 
     private static final int PORTS = 6;
 
@@ -44,7 +53,22 @@ final class LocalCluster implements AutoCloseable {
                 String.valueOf(nodes),
                 String.valueOf(port),
                 "demo");
+        addWorker(nodes);
         awaitLine("cluster", "nodes are ready");
+    }
+
+    /** The demo has none. Between the founding and the nodes' reading of their accounts, which is many seconds later. */
+    private void addWorker(int nodes) {
+        await("the founding")
+                .atMost(Duration.ofMinutes(5))
+                .until(() -> Cluster.isNode(node(1)) || !cluster.isAlive());
+        for (int node = 1; node <= nodes; node++) {
+            Accounts accounts = new Accounts(node(node));
+            accounts.byName("founder")
+                    .map(Account::passwordHash)
+                    .map(hash -> new Account(WORKER, hash, "p-payer", Map.of(), "it", Set.of(), Set.of("it-worker"), true))
+                    .ifPresent(worker -> accounts.put(List.of(worker)));
+        }
     }
 
     Path node(int number) {

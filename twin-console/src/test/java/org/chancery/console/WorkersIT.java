@@ -48,7 +48,7 @@ class WorkersIT {
     private static final Duration PATIENCE = Duration.ofMillis((long) Patiently.MILLIS);
     private static final JsonMapper JSON = new JsonMapper();
 
-    private static final String BPMN = """
+    static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
               xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
               <error id="unpaidError" name="Unpaid" errorCode="unpaid"/>
@@ -68,7 +68,7 @@ class WorkersIT {
               </process>
             </definitions>""";
 
-    private static final String FORM = """
+    static final String FORM = """
             {"id":"CLIENT","components":[{"type":"textfield","key":"company","properties":{"privacy":"public"}}]}""";
 
     @TempDir
