@@ -130,7 +130,6 @@ class InboxReadingTest {
                 .getFirst()
                 .task()
                 .definitionId();
-        engine.models().deploy(ANALYST, "permit", ListedPermits.files("licence, capital"));
         transactions()
                 .run(connection -> Sql.change(
                         connection,
@@ -140,6 +139,7 @@ class InboxReadingTest {
                         file,
                         definition));
         restart(node.keys);
+        engine.models().deploy(ANALYST, "permit", ListedPermits.files("licence, capital"));
         ListedPermits.file(engine, file, "sound", data);
 
         List<Row> rows = ListedPermits.rows(engine, AMR_LI, here, Sort.URGENCY);

@@ -78,7 +78,11 @@ public final class DeploymentGuard implements Deployer {
             throw new EngineException.NotPermitted(
                     "nodes.not-upgraded", Map.of("version", String.valueOf(SeparationAcross.SINCE)));
         }
-        for (ProcessDefinition process : new ProcessDefinitionQueryImpl().latestVersion().list()) {
+        // The query's own list() parses each model, so one that is unreadable would block even its replacement.
+        ProcessDefinitionQueryImpl newest = new ProcessDefinitionQueryImpl();
+        newest.latestVersion();
+        for (ProcessDefinition process :
+                context.getProcessDefinitionManager().findProcessDefinitionsByQueryCriteria(newest, null)) {
             ResourceEntity file = context.getResourceManager()
                     .findResourceByDeploymentIdAndResourceName(process.getDeploymentId(), process.getResourceName());
             across.inForce(process.getKey(), file.getName(), file.getBytes());

@@ -1,13 +1,5 @@
 -- More of the workplace. Times are milliseconds since 1970 in UTC.
 
--- Inboxes
-
-
--- Papers
-
-
--- Deadlines
-
 -- The search for cases: their public texts. INDEXED_ is null until those of a case filed earlier are entered.
 create table CH_TERM (
     ROOT_ID_ varchar(64) not null,
@@ -20,16 +12,5 @@ create index CH_TERM_NEWEST on CH_TERM (TERM_, FILED_AT_ desc);
 alter table CH_CASE add column INDEXED_ integer;
 create index CH_CASE_INDEXED on CH_CASE (INDEXED_);
 
-
--- Duties
-
-
--- Operations
+-- An operator's note on a cause of incidents, sealed.
 alter table CH_CAUSE_NOTE add column SEALED_ bytea;
-
-
--- Notices
-
-
--- Log-ins
-
