@@ -95,6 +95,24 @@ abstract class PaperErasureChecks extends InOneCase {
     }
 
     @Test
+    void aFilesNameConfirmsNoGuessAtWhatItsAuthorIsNotShown() {
+        grant();
+
+        papers.attachAbout(TAX_ZHAO, number, "王胡杨.pdf", PDF, Set.of(Party.APPLICANT));
+
+        assertThat(papers.folder(TAX_ZHAO, number).documents().getFirst().about())
+                .extracting(Party::id)
+                .containsExactly(Party.APPLICANT);
+    }
+
+    @Test
+    void nothingIsKeptThatNoErasureCouldReach() {
+        persons().forEach(this::erase);
+
+        refused("person.erased", () -> papers.attach(AMR_LI, number, "visit.pdf", PDF));
+    }
+
+    @Test
     void aPaperGoesAlsoWithSomebodyWhoEntersTheCaseAfterIt() {
         engine.tasks().complete(AMR_LI, task, Map.of("verdict", "supplement"));
         papers.attachAbout(applicant, number, "card.pdf", PDF, Set.of(Party.NEWCOMER));

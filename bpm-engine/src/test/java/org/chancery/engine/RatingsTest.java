@@ -193,6 +193,18 @@ class RatingsTest {
     }
 
     @Test
+    void theHotlineOpensTheRatersDocumentsAlsoWhereTheModelSaysNothing() {
+        String number = office.granted(applicant);
+        ratings.rate(applicant, number, Grade.DISSATISFIED, COMMENT, "");
+        Papers papers = office.engine.workplace().papers();
+        byte[] proof = PaperOffice.pdf("proof", 50);
+
+        String id = papers.attach(applicant, followUp(number), "proof.pdf", proof);
+
+        assertThat(papers.content(HOTLINE, followUp(number), id).bytes()).isEqualTo(proof);
+    }
+
+    @Test
     void anExcludedRatingStaysCountedWithItsReason() {
         String number = office.granted(applicant);
         ratings.rate(applicant, number, Grade.VERY_DISSATISFIED, "", "");

@@ -2,6 +2,7 @@ package org.chancery.engine.papers;
 
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.Ratings;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.model.DeployedFiles;
@@ -24,6 +25,9 @@ record Inspection(Tasks tasks, DeployedFiles files) {
         Boolean said = process.opensDocuments().get(task.element());
         if (said != null) {
             return said;
+        }
+        if (task.service().equals(Ratings.FOLLOW_UP)) {
+            return true; // it has no application, and the model of the last release says nothing
         }
         List<String> personal = fields(application, files.process(application).startForm()).stream()
                 .filter(FormField::takesPersonal)

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.Papers.Party;
@@ -70,9 +71,12 @@ final class Parties {
                 .toList();
     }
 
-    /** Person ids for a file, which nobody here can read: if its author does not say, it is about everybody. */
+    /**
+     * Person ids for a file, which nobody here can read: if its author does not say, it is about everybody. Its name is
+     * held only against what the author is shown, who is told with whom it goes: that would confirm a guess.
+     */
     Set<String> ofDocument(Set<String> about, String name) {
-        Set<String> persons = ofText(about, name);
+        Set<String> persons = persons(about, name, field -> reader.sight().shows(field.field()));
         if (about.isEmpty()) {
             persons.addAll(others.keySet());
             persons.addAll(newcomers());
@@ -86,6 +90,10 @@ final class Parties {
      * @throws NotPermitted if one of these parties is not offered
      */
     Set<String> ofText(Set<String> about, String text) {
+        return persons(about, text, field -> true);
+    }
+
+    private Set<String> persons(Set<String> about, String text, Predicate<Kept> searched) {
         Set<String> persons = new HashSet<>(Set.of(ids.applicant()));
         Map<String, Set<String>> byParty = new HashMap<>();
         choices.forEach((party, each) -> byParty.put(party.id(), each));
@@ -94,7 +102,7 @@ final class Parties {
         }
         about.forEach(party -> persons.addAll(byParty.get(party)));
         others.forEach((person, fields) -> {
-            if (Names.standIn(text, fields)) {
+            if (Names.standIn(text, fields.stream().filter(searched).toList())) {
                 persons.add(person);
             }
         });
@@ -131,6 +139,9 @@ final class Parties {
 
     /** The ids that those will have whom a task's form can yet bring into the case. */
     private Set<String> newcomers() {
+        if (others.isEmpty() && keys.erased(ids.applicant())) {
+            return Set.of(); // they may never come, and no erasure would reach what is sealed for them alone
+        }
         Set<String> persons = new HashSet<>();
         entered(taskForms()).forEach(field -> {
             if (field.isOfPersons()) {
