@@ -355,6 +355,18 @@ class ChangesByHandTest {
     }
 
     @Test
+    void whatAnOfficialSawStaysLockedWhenAMigrationTakesTheirTaskAway() throws InterruptedException {
+        String plain = BPMN.replace("separateFrom", "after");
+        office.deploy(plain);
+        String number = office.sent();
+        office.complete(AMR_LI, number);
+        office.deploy(plain.replace("\"review\"", "\"examine\""));
+        DryRun shown = operations.dryRun(OPERATOR, Request.migration("letter", 2, 3, Map.of()));
+        assertThat(office.finished(office.order(shown)).done()).isEqualTo(1);
+        office.refuses("operation.locked", () -> operations.edit(OPERATOR, number, "capital", "5", "6", WHY));
+    }
+
+    @Test
     void whoMigratesACaseToFourEyesIsNeitherPair() throws InterruptedException {
         Actor both = new Actor(
                 AMR_LI.personId(), "amr", Set.of(Actor.Role.CLERK, Actor.Role.PROCESS_OPERATOR), AMR_LI.groups());

@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -228,6 +229,14 @@ class IncidentsTest {
         office.node.keys.erase(OPERATOR.personId());
         assertThat(causes().getFirst().note()).isEmpty();
         LicenceNode.agrees(office.engine);
+    }
+
+    @Test
+    void aNoteThatCannotBeOpenedHidesNoCause() {
+        stuck(1);
+        office.operations().note(OPERATOR, causes().getFirst().id(), "The post office is being asked");
+        office.sql(connection -> Sql.change(connection, "update CH_CAUSE_NOTE set SEALED_ = ?", (Object) new byte[1]));
+        assertThat(causes()).extracting(Cause::note).containsExactly(Optional.empty());
     }
 
     @Test

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.NotCurrent;
 import org.chancery.engine.Operations.Cause;
 import org.chancery.engine.Operations.Note;
 import org.chancery.engine.Seals;
@@ -86,8 +86,9 @@ record Notes(Transactions transactions, PersonKeys keys, ClearText clear, Instan
     private Optional<String> open(String cause, byte[] ciphertext) {
         try {
             return JointKey.open(keys, place(cause), ciphertext).map(text -> new String(text, StandardCharsets.UTF_8));
-        } catch (NotCurrent keyOnItsWay) {
-            return Optional.empty(); // what is stuck is shown all the same
+        } catch (EngineException unreadable) {
+            // the keys have no quorum, or the row was altered, which the audit names: what is stuck is shown anyway
+            return Optional.empty();
         }
     }
 

@@ -15,6 +15,7 @@ import org.chancery.engine.casefile.CaseTransitions;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.history.HistoricActivityInstance;
+import org.operaton.bpm.engine.history.HistoricTaskInstance;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.runtime.ActivityInstance;
@@ -107,6 +108,15 @@ record OpenCases(ProcessEngine engine) {
                 .filter(visit -> visit.getEndTime() != null && !visit.isCanceled())
                 .map(visit -> drawn(visit.getActivityId()))
                 .collect(Collectors.toSet());
+    }
+
+    /** The tasks that persons have completed in any of its processes, each under the version that it had then. */
+    List<HistoricTaskInstance> completedTasks(CaseFile file) {
+        return engine.getHistoryService()
+                .createHistoricTaskInstanceQuery()
+                .rootProcessInstanceId(file.rootId())
+                .taskDeleteReason("completed")
+                .list();
     }
 
     private Stream<HistoricActivityInstance> visits(String process) {

@@ -3,6 +3,7 @@ package org.chancery.engine.operation;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.util.Date;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,16 +25,17 @@ import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.InterventionGuard;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.model.ProcessFile;
+import org.operaton.bpm.engine.history.HistoricTaskInstance;
 
 /** Corrects variables of a case's own process: only what a form took in, and through the checks of that form. */
 record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
 
     /** By name. */
     List<Variable> of(CaseFile file) {
-        Set<String> completed = cases.completed(file.rootId());
+        Set<String> seen = seen(file);
         return new TreeMap<>(values(file))
                 .entrySet().stream()
-                        .map(one -> shown(one.getKey(), one.getValue(), lock(file, completed, one.getKey())))
+                        .map(one -> shown(one.getKey(), one.getValue(), lock(file, seen, one.getKey())))
                         .toList();
     }
 
@@ -49,7 +51,7 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
                 .filter(one -> one.getKey().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("variable", name));
-        lock(file, cases.completed(file.rootId()), name).ifPresent(lock -> {
+        lock(file, seen(file), name).ifPresent(lock -> {
             throw new NotPermitted("operation.locked", Map.of("lock", lock.name()));
         });
         if (!text(variable.getValue()).equals(before)) {
@@ -78,7 +80,7 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
         return cases.engine().getRuntimeService().getVariables(file.rootId());
     }
 
-    private Optional<Lock> lock(CaseFile file, Set<String> completed, String name) {
+    private Optional<Lock> lock(CaseFile file, Set<String> seen, String name) {
         if (FormSchema.RESERVED.contains(name)) {
             return Optional.of(Lock.RESERVED);
         }
@@ -87,7 +89,7 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
         }
         // What no form takes in is the office's own word: a licence's number, a deadline, that one was missed.
         Optional<FormField.Kind> kind = entry(file, name).map(FormField::kind);
-        if (kind.isEmpty() || isDecided(file, completed, name)) {
+        if (kind.isEmpty() || seen.contains(name) || isOfficials(file, name)) {
             return Optional.of(Lock.DECIDED);
         }
         if (files.outline(file.definitionId()).steering().contains(name)) {
@@ -97,13 +99,25 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
                 .map(list -> Lock.UNTYPED);
     }
 
-    /** What an official has approved must be what they saw. */
-    private boolean isDecided(CaseFile file, Set<String> completed, String name) {
+    /** What an official has approved must be what they saw: also in a called process, or before a migration. */
+    private Set<String> seen(CaseFile file) {
+        Set<String> seen = new HashSet<>();
+        for (HistoricTaskInstance task : cases.completedTasks(file)) {
+            ProcessFile process = files.process(task.getProcessDefinitionId());
+            String element = task.getTaskDefinitionKey();
+            String form = process.taskForms().get(element);
+            if (form != null && !process.taskGroups().get(element).isEmpty()) {
+                files.form(task.getProcessDefinitionId(), form).fields().forEach(field -> seen.add(field.key()));
+            }
+        }
+        return seen;
+    }
+
+    private boolean isOfficials(CaseFile file, String name) {
         ProcessFile process = files.process(file.definitionId());
         return process.taskForms().entrySet().stream()
                 .filter(task -> !process.taskGroups().get(task.getKey()).isEmpty())
-                .anyMatch(task -> fields(file, task.getValue(), name)
-                        .anyMatch(field -> !field.readOnly() || completed.contains(task.getKey())));
+                .anyMatch(task -> fields(file, task.getValue(), name).anyMatch(field -> !field.readOnly()));
     }
 
     private Optional<FormField> entry(CaseFile file, String name) {
