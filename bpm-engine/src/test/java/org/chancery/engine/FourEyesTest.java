@@ -20,6 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -336,9 +337,22 @@ class FourEyesTest {
         office.node.models().deploy(ADMIN, "alone", DutyOffice.files(DutyOffice.VETTING.replace("g1", "g0")));
     }
 
+    /** A grant that is running would call the new vetting, in which its own model knows no step. */
+    @Test
+    void aStepThatAnotherProcessNamesIsNotRenamedInBothAtOnce() {
+        Map<String, byte[]> both = new HashMap<>(DutyOffice.files(DutyOffice.GRANT.replace("/trace", "/track")));
+        String vetting = DutyOffice.VETTING.replace("\"trace\"", "\"track\"");
+        both.put("vetting.bpmn", DutyOffice.files(vetting).get("permits.bpmn"));
+        assertThat(findings(both)).containsOnly("model.separate-needed vetting");
+    }
+
     private static List<String> findings(String sketch) {
+        return findings(DutyOffice.files(sketch));
+    }
+
+    private static List<String> findings(Map<String, byte[]> files) {
         return catchThrowableOfType(
-                        ModelRefused.class, () -> office.node.models().deploy(ADMIN, "mistaken", DutyOffice.files(sketch)))
+                        ModelRefused.class, () -> office.node.models().deploy(ADMIN, "mistaken", files))
                 .findings()
                 .stream()
                 .map(finding -> finding.code() + " " + finding.element())

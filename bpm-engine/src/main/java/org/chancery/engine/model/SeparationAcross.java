@@ -1,5 +1,8 @@
 package org.chancery.engine.model;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,6 +36,9 @@ final class SeparationAcross {
 
     private final Map<String, Process> newest = new TreeMap<>();
 
+    /** Their cases go on, and call the newest version of other processes: a step renamed in both would bind none of them. */
+    private final List<Process> replaced = new ArrayList<>();
+
     /** @param resources of the deployment, by name; of what cannot be read other rules tell */
     SeparationAcross(Map<String, byte[]> resources) {
         resources.forEach((name, content) -> {
@@ -46,7 +52,11 @@ final class SeparationAcross {
     void inForce(String key, String fileName, byte[] content) {
         read(fileName, content, false)
                 .filter(process -> key(process).equals(key))
-                .forEach(process -> newest.putIfAbsent(key, process));
+                .forEach(process -> {
+                    if (newest.putIfAbsent(key, process) != null) {
+                        replaced.add(process);
+                    }
+                });
     }
 
     static boolean answersFor(Element property, String name) {
@@ -55,11 +65,17 @@ final class SeparationAcross {
 
     /** Whether the deployment itself names such a step. */
     boolean isUsed() {
-        return references().anyMatch(reference -> isFresh(reference.process()));
+        return references(newest.values()).anyMatch(reference -> isFresh(reference.process()));
     }
 
     Stream<Finding> findings() {
-        return references().filter(reference -> !holds(reference)).flatMap(this::finding);
+        Stream<Finding> ofNewest = references(newest.values())
+                .filter(reference -> !holds(reference))
+                .flatMap(this::finding);
+        Stream<Finding> ofReplaced = references(replaced)
+                .filter(reference -> !reference.toProcess().equals(reference.process()) && !holds(reference))
+                .flatMap(this::needed);
+        return Stream.concat(ofNewest, ofReplaced);
     }
 
     private boolean holds(Reference reference) {
@@ -74,6 +90,10 @@ final class SeparationAcross {
             return Stream.of(Rule.finding(
                     reference.file(), reference.property(), "model.separate-from", Map.of("value", reference.name())));
         }
+        return needed(reference);
+    }
+
+    private Stream<Finding> needed(Reference reference) {
         Map<String, Object> details = Map.of("process", reference.process(), "step", reference.toStep());
         return Stream.ofNullable(newest.get(reference.toProcess()))
                 .filter(Process::fresh)
@@ -84,8 +104,8 @@ final class SeparationAcross {
         return newest.get(key).fresh();
     }
 
-    private Stream<Reference> references() {
-        return newest.values().stream()
+    private static Stream<Reference> references(Collection<Process> processes) {
+        return processes.stream()
                 .flatMap(process -> Bpmn.all(process.element())
                         .filter(at -> Bpmn.isExtension(at, "property"))
                         .flatMap(property -> PublicFacts.names(property.getAttribute("value")).stream()
