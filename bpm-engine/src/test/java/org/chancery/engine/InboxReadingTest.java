@@ -121,7 +121,7 @@ class InboxReadingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"check.form", "permit.bpmn"})
-    void aTaskWhoseModelOrFormCannotBeReadIsListedPlainlyBesideTheOthers(String file) {
+    void aTaskWhoseModelOrFormCannotBeReadIsListedPlainlyBesideTheOthers(String file) throws InterruptedException {
         Filter here = ALL.in(file);
         engine.models().deploy(ANALYST, "permit", ListedPermits.files("capital"));
         Map<String, Object> data = Map.of("capital", 5, "address", "Elm Street");
@@ -149,6 +149,14 @@ class InboxReadingTest {
         assertThat(engine.models().texts(definition, "en")).isEmpty();
         assertThat(ListedPermits.titles(engine, AMR_LI, here.searching(number))).containsExactly("broken");
         assertThat(ListedPermits.titles(engine, AMR_LI, here.searching("Elm"))).containsExactly("sound");
+
+        String asOfTheLastRelease = "update CH_CASE set INDEXED_ = null where NUMBER_ = ?";
+        transactions().run(connection -> Sql.change(connection, asOfTheLastRelease, number));
+        String left = "select NUMBER_ from CH_CASE where INDEXED_ is null";
+        LicenceNode.until(
+                "the round that enters older cases to get past it",
+                () -> transactions().run(connection -> Sql.ask(connection, left, row -> true)
+                        .isEmpty()));
     }
 
     @Test

@@ -172,6 +172,10 @@ class OperationsIT {
     @Test
     void theFiguresAreThoseThatOperatingNames() throws Exception {
         file("乌鲁木齐白杨软件有限公司");
+        await("a request is counted, which it is after its answer", () -> {
+            String sofar = get("/actuator/prometheus", "Authorization", token()).body();
+            return sofar.contains("http_server_requests_seconds");
+        });
         String figures = get("/actuator/prometheus", "Authorization", token()).body();
         Set<String> exported = found("(?m)^# TYPE (chancery_\\w+) ", figures);
         exported.removeIf(name -> name.endsWith("_max") && exported.contains(name.replaceAll("_max$", "")));

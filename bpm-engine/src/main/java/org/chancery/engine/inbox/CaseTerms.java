@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Transactions;
@@ -122,7 +121,8 @@ public final class CaseTerms implements HistoryEventHandler {
                 fields.put(definitionId, known);
             }
             return known;
-        } catch (EngineException.NotFound | EngineException.Failed e) { // which must stop no case and no round
+        } catch (RuntimeException e) { // which must stop no case and no round
+            Layouts.throwIfOfDatabase(e);
             LOG.warn("The forms of {} cannot be read; its cases are found by their number only", definitionId, e);
             return Set.of();
         }

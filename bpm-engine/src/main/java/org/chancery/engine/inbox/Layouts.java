@@ -112,15 +112,20 @@ final class Layouts {
             try {
                 found = read.get();
             } catch (RuntimeException e) {
-                if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                        .anyMatch(SQLException.class::isInstance)) {
-                    throw e; // the database is at fault, and may be back in a moment
-                }
+                throwIfOfDatabase(e);
                 LOG.warn("A model or form of {} cannot be read; inboxes list its tasks plainly", key, e);
                 found = plain;
             }
             known.put(key, found);
         }
         return found;
+    }
+
+    /** The model is not at fault then, and the database may be back in a moment. */
+    static void throwIfOfDatabase(RuntimeException failure) {
+        if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(SQLException.class::isInstance)) {
+            throw failure;
+        }
     }
 }
