@@ -58,14 +58,20 @@ class ManyMigrationsTest {
                     .isEqualTo(numbers.stream().sorted().toList());
             assertThat(shown.left()).isZero();
 
-            // since the preview, some have gone on to a step of which nothing takes the place
+            // before their turn comes, some go on to a step of which nothing takes the place
+            String id = office.sql(connection -> {
+                String batch = office.order(shown);
+                operations.steer(OPERATOR, batch, Steering.PAUSE, Ground.MODEL_CORRECTED);
+                return batch;
+            });
             List<String> ahead = numbers.subList(CASES / 2, CASES / 2 + LEFT_BEHIND);
             for (String number : ahead) {
                 office.complete(AMR_LI, number);
                 office.complete(AMR_WANG, number);
             }
+            office.refuses("operation.unmapped", () -> office.order(shown));
             long ordered = System.nanoTime();
-            String id = office.order(shown);
+            operations.steer(OPERATOR, id, Steering.RESUME, Ground.MODEL_CORRECTED);
             assertThat(office.finished(id).done()).isEqualTo(CASES - LEFT_BEHIND);
             assertThat(operations.failures(OPERATOR, id))
                     .containsExactlyInAnyOrderElementsOf(ahead.stream()
