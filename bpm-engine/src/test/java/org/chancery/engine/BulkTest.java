@@ -191,7 +191,8 @@ class BulkTest {
     void allThatMatchAreReassignedAsTheDryRunSaidAndGivenBack() {
         int count = Integer.getInteger("chancery.bulk.tasks", 20);
         List<String> tasks = IntStream.range(0, count)
-                .mapToObj(at -> ListedPermits.file(engine, at % 10 == 0 ? AMR_WANG_AT_HOME : FOUNDER, "27", "" + at, Map.of()))
+                .mapToObj(at ->
+                        ListedPermits.file(engine, at % 10 == 0 ? AMR_WANG_AT_HOME : FOUNDER, "27", "" + at, Map.of()))
                 .map(number -> ListedPermits.task(engine, AMR_LI, number))
                 .toList();
         engine.tasks().claim(AMR_LI, tasks.get(1));
@@ -217,7 +218,8 @@ class BulkTest {
     private static Map<String, String> byTask(String district) {
         return inboxes.page(CHIEF, ALL.in(district), Sort.URGENCY, 0, Integer.MAX_VALUE).rows().stream()
                 .map(Inboxes.Row::task)
-                .collect(Collectors.toMap(Tasks.Task::id, task -> task.assignee().orElse("")));
+                .collect(
+                        Collectors.toMap(Tasks.Task::id, task -> task.assignee().orElse("")));
     }
 
     private static Bulk timed(String what, Supplier<Bulk> act) {

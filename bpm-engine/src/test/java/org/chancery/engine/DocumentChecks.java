@@ -50,7 +50,8 @@ abstract class DocumentChecks extends InOneCase {
         mac.init(new SecretKeySpec(HexFormat.of().parseHex(document.salt()), "HmacSHA256"));
         String commitment = Base64.getUrlEncoder().withoutPadding().encodeToString(mac.doFinal(large));
         long leaf = node.ledger.find(RecordId.parse(id)).orElseThrow().index();
-        assertThat(office.engine().cases().receipt(applicant, number, leaf).text()).isNotEmpty();
+        assertThat(office.engine().cases().receipt(applicant, number, leaf).text())
+                .isNotEmpty();
         assertThat(told(leaf)).contains("\"attached\"", commitment).doesNotContain("lease");
         assertThat(document.scanned()).isTrue();
     }
@@ -164,7 +165,8 @@ abstract class DocumentChecks extends InOneCase {
         return PaperOffice.changed(
                 service,
                 "licence.bpmn",
-                model -> model.replaceFirst("(<userTask id=\"" + task + "\"[^>]*)/>", "$1>" + property + "</userTask>"));
+                model ->
+                        model.replaceFirst("(<userTask id=\"" + task + "\"[^>]*)/>", "$1>" + property + "</userTask>"));
     }
 
     private void deploy(ServiceBundle service) {

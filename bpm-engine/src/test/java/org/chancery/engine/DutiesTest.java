@@ -258,9 +258,11 @@ class DutiesTest {
         }
         try (Engine after = node.start(node.keys, ListedPermits.bundle())) {
             Transactions transactions = withoutJurisdictions((EngineNode) after, List.of());
-            until("its jurisdiction is noted", () -> transactions
-                    .run(connection -> new CaseTable(connection).jurisdiction(number))
-                    .equals(Optional.of("653101")));
+            until(
+                    "its jurisdiction is noted",
+                    () -> transactions
+                            .run(connection -> new CaseTable(connection).jurisdiction(number))
+                            .equals(Optional.of("653101")));
             LicenceNode.agrees(after);
         }
     }

@@ -201,9 +201,14 @@ public final class DutyOffice implements AutoCloseable {
     /** The case's own process, and those that it calls. */
     private String[] instances(String number) {
         String root = instance(number);
-        Stream<String> called =
-                node.processEngine().getRuntimeService().createProcessInstanceQuery().superProcessInstanceId(root).list().stream()
-                        .map(ProcessInstance::getId);
+        Stream<String> called = node
+                .processEngine()
+                .getRuntimeService()
+                .createProcessInstanceQuery()
+                .superProcessInstanceId(root)
+                .list()
+                .stream()
+                .map(ProcessInstance::getId);
         return Stream.concat(Stream.of(root), called).toArray(String[]::new);
     }
 

@@ -286,7 +286,8 @@ class FourEyesTest {
 
         String trace = office.work(number);
         workers().lock(trace, "w", 600_000);
-        office.refused("task.four-eyes", () -> Acting.as(ALMIGHTY, () -> workers().handleFailure(trace, "w", "", 1, 0)));
+        office.refused(
+                "task.four-eyes", () -> Acting.as(ALMIGHTY, () -> workers().handleFailure(trace, "w", "", 1, 0)));
         office.refused("task.nobody-acts", () -> workers().handleFailure(trace, "w", "", 1, 0));
         Acting.as(CASHIER, () -> workers().handleFailure(trace, "w", "", 1, 0));
         office.complete(ALMIGHTY, number, "sign");

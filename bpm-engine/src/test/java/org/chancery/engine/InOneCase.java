@@ -54,7 +54,8 @@ abstract class InOneCase {
     }
 
     void file(Map<String, Object> form) {
-        number = engine.cases().start(applicant, "licence", form, UUID.randomUUID().toString());
+        number = engine.cases()
+                .start(applicant, "licence", form, UUID.randomUUID().toString());
         task = task(AMR_LI);
     }
 

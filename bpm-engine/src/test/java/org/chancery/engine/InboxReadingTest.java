@@ -155,8 +155,9 @@ class InboxReadingTest {
         String left = "select NUMBER_ from CH_CASE where INDEXED_ is null";
         LicenceNode.until(
                 "the round that enters older cases to get past it",
-                () -> transactions().run(connection -> Sql.ask(connection, left, row -> true)
-                        .isEmpty()));
+                () -> transactions()
+                        .run(connection ->
+                                Sql.ask(connection, left, row -> true).isEmpty()));
     }
 
     @Test

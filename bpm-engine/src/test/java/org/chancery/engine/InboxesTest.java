@@ -280,7 +280,9 @@ class InboxesTest {
     }
 
     private static List<String> cases(Actor actor, String search) {
-        return inboxes().cases(actor, search).stream().map(Cases.Summary::number).toList();
+        return inboxes().cases(actor, search).stream()
+                .map(Cases.Summary::number)
+                .toList();
     }
 
     @Test
@@ -338,7 +340,8 @@ class InboxesTest {
         engine.tasks().complete(AMR_LI, ListedPermits.task(engine, AMR_LI, number), Map.of("licence", "L-33"));
         engine.tasks().complete(TAX_ZHAO, ListedPermits.task(engine, TAX_ZHAO, number), Map.of());
         transactions().run(connection -> {
-            String root = new CaseTable(connection).byNumber(number).orElseThrow().rootId();
+            String root =
+                    new CaseTable(connection).byNumber(number).orElseThrow().rootId();
             assertThat(Sql.change(connection, "delete from CH_TERM where ROOT_ID_ = ?", root))
                     .isPositive();
             return Sql.change(connection, "update CH_CASE set INDEXED_ = null where NUMBER_ = ?", number);

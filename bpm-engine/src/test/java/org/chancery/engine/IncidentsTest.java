@@ -251,7 +251,9 @@ class IncidentsTest {
         stuck(1);
 
         assertThat(causes()).extracting(Cause::failure, Cause::count).containsExactly(tuple("not-found", 2L));
-        assertThat(kept("select NAME_, BYTES_ from ACT_GE_BYTEARRAY")).contains("IncidentsTest").doesNotContain("Aygul");
+        assertThat(kept("select NAME_, BYTES_ from ACT_GE_BYTEARRAY"))
+                .contains("IncidentsTest")
+                .doesNotContain("Aygul");
         assertThat(kept("select JOB_EXCEPTION_MSG_, null from ACT_HI_JOB_LOG"))
                 .contains("not-found")
                 .doesNotContain("Aygul");

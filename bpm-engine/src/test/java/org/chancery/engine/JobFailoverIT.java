@@ -191,8 +191,8 @@ class JobFailoverIT extends OnThreeNodes {
             assertThat(Stream.of(job, timer).map(number -> Moving.variable(engine, number, "serial")))
                     .containsExactlyInAnyOrder(1L, 2L);
             assertThat(Stream.of(toldBefore, dueMeanwhile))
-                    .allSatisfy(number ->
-                            assertThat(escalations(engine, number)).containsExactly("PROMISED", "STATUTORY"));
+                    .allSatisfy(
+                            number -> assertThat(escalations(engine, number)).containsExactly("PROMISED", "STATUTORY"));
             LicenceNode.agrees(engine);
         }
     }
@@ -292,7 +292,8 @@ class JobFailoverIT extends OnThreeNodes {
         return nodes.values().iterator().next().engine().workplace().notices().list(applicant, Notices.MOST).stream()
                 .filter(notice -> !notice.deliveries().isEmpty())
                 .collect(Collectors.toMap(
-                        Notices.Notice::caseNumber, notice -> notice.deliveries().get("mail")));
+                        Notices.Notice::caseNumber,
+                        notice -> notice.deliveries().get("mail")));
     }
 
     /** The leader, once the job of this case is blocked there. */

@@ -30,8 +30,7 @@ class ManyMigrationsTest {
     private static final int LEFT_BEHIND = 7;
 
     /** Without four eyes, and with a last task after the payment. */
-    private static final String OLD = BPMN.replace("separateFrom", "after")
-            .replace("<endEvent id=\"done\"/>", """
+    private static final String OLD = BPMN.replace("separateFrom", "after").replace("<endEvent id=\"done\"/>", """
                     <userTask id="done" camunda:candidateGroups="amr" camunda:formRef="decide"
                       camunda:formRefBinding="deployment"/>
                     <sequenceFlow id="f6" sourceRef="done" targetRef="filed"/>

@@ -22,7 +22,6 @@ import java.util.function.UnaryOperator;
 import org.chancery.engine.Papers.Type;
 import org.chancery.engine.casework.LicenceParts;
 import org.chancery.ledger.Judge;
-import org.junit.jupiter.api.Test;
 
 /** A gated node with small limits for papers, and a scanner. */
 final class PaperOffice implements AutoCloseable {

@@ -47,7 +47,9 @@ class PapersOnNodesIT extends OnThreeNodes {
         PATIENT.act(() -> papers.saveDraft(AMR_LI, task, draft));
         PATIENT.on(() -> papers.comment(AMR_LI, number, "请看", List.of(AMR_WANG)));
         String id = PATIENT.attach(papers, FOUNDER, number, largest, Set.of("citizen"));
-        assertThat(papers.content(AMR_LI, number, id).bytes()).as("at once, at the standby").isEqualTo(largest);
+        assertThat(papers.content(AMR_LI, number, id).bytes())
+                .as("at once, at the standby")
+                .isEqualTo(largest);
         assertThat(papers.folder(FOUNDER, number).documents().getFirst().about())
                 .extracting(Party::id)
                 .containsExactly(Party.APPLICANT, "citizen");

@@ -208,7 +208,8 @@ class DutiesIT {
         String rated = FiledCase.refused(office).number();
         Ratings ratings = engine.workplace().ratings();
         PATIENT.act(() -> ratings.rate(actor("founder"), rated, Ratings.Grade.DISSATISFIED, "", ""));
-        String number = ratings.of(actor("founder"), rated).orElseThrow().followUp().orElseThrow();
+        String number =
+                ratings.of(actor("founder"), rated).orElseThrow().followUp().orElseThrow();
         String note = "住所证明与申请不符";
         for (Map<String, Object> entered : List.<Map<String, Object>>of(
                 Map.of("contactResult", "reached", "finding", "mistaken", "proof", "rater", "contactNote", note),
@@ -219,7 +220,8 @@ class DutiesIT {
         FiledCase.complete(office, "founder", number, Map.of("response", "appeal", "appealGround", note));
 
         Page page = enter("hotline", "en");
-        page.navigate("inbox?task=" + engine.tasks().inbox(actor("hotline"), number).getFirst().id());
+        page.navigate("inbox?task="
+                + engine.tasks().inbox(actor("hotline"), number).getFirst().id());
         assertThat(page.locator(".handover .notice")).containsText("must be another person");
         page.locator("#pick-all").check();
         page.locator("#bulk-claim").click();

@@ -99,7 +99,8 @@ class EveryRouteIT {
                     ? office.visitor("zh-CN", ColorScheme.LIGHT, 1280, 800)
                     : office.person(person);
             for (Visit visit : own) {
-                String name = "route-" + (visit.route().isEmpty() ? "home" : visit.route().replace('/', '-'));
+                String name = "route-"
+                        + (visit.route().isEmpty() ? "home" : visit.route().replace('/', '-'));
                 for (String language : List.of("zh-CN", "en")) {
                     show(page, visit, language);
                     gallery.look(page, name, language);

@@ -59,14 +59,13 @@ final class LocalCluster implements AutoCloseable {
 
     /** The demo has none. Between the founding and the nodes' reading of their accounts, which is many seconds later. */
     private void addWorker(int nodes) {
-        await("the founding")
-                .atMost(Duration.ofMinutes(5))
-                .until(() -> Cluster.isNode(node(1)) || !cluster.isAlive());
+        await("the founding").atMost(Duration.ofMinutes(5)).until(() -> Cluster.isNode(node(1)) || !cluster.isAlive());
         for (int node = 1; node <= nodes; node++) {
             Accounts accounts = new Accounts(node(node));
             accounts.byName("founder")
                     .map(Account::passwordHash)
-                    .map(hash -> new Account(WORKER, hash, "p-payer", Map.of(), "it", Set.of(), Set.of("it-worker"), true))
+                    .map(hash ->
+                            new Account(WORKER, hash, "p-payer", Map.of(), "it", Set.of(), Set.of("it-worker"), true))
                     .ifPresent(worker -> accounts.put(List.of(worker)));
         }
     }

@@ -174,7 +174,8 @@ class PapersIT {
         }
         gallery.look(officer, "papers-erasure", "en");
         Locator toConfirm = officer.locator(".erasure-decision .papers-at-stake li");
-        Patiently.until(officer, () -> officer.locator(".erasure-persons .primary").press("Enter"), toConfirm);
+        Patiently.until(
+                officer, () -> officer.locator(".erasure-persons .primary").press("Enter"), toConfirm);
         assertThat(toConfirm).containsText("Document in " + number);
     }
 

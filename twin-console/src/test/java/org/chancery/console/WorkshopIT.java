@@ -206,8 +206,8 @@ class WorkshopIT {
     }
 
     private void twoPersonsRecordTheMigration(String number) {
-        Supplier<List<Seals.Remark>> remarks =
-                () -> PATIENT.on(() -> engine.seals().of(actor("auditor"), number)).remarks();
+        Supplier<List<Seals.Remark>> remarks = () ->
+                PATIENT.on(() -> engine.seals().of(actor("auditor"), number)).remarks();
         page.waitForCondition(() -> remarks.get().size() == 2);
         Page auditor = office.person("auditor");
         auditor.navigate("batches");

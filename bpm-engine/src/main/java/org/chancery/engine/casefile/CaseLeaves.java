@@ -8,7 +8,6 @@ import org.chancery.engine.gate.Digests;
 /** Which leaves of the ledger tell of a case, from the rows that the gate writes beside every transaction. */
 public final class CaseLeaves {
 
-
     private final Connection connection;
 
     /** @param connection the running transaction's */

@@ -88,8 +88,6 @@ public final class ModelLine implements Judges.Models {
     }
 
     private static String hash(byte[] file) {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(Sha256.of(file));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(file));
     }
 }

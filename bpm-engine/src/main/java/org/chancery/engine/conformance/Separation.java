@@ -38,7 +38,9 @@ final class Separation {
         if (apart.isEmpty() && !isOneOfSeveral(visit.scope)) {
             return;
         }
-        if (!apart.isEmpty() && step.actor().isEmpty() && !node.is(Node.Kind.USER)) { // of a user task it is said anyway
+        if (!apart.isEmpty()
+                && step.actor().isEmpty()
+                && !node.is(Node.Kind.USER)) { // of a user task it is said anyway
             findings.deviation(step, node.id(), "nobody", Map.of());
         }
         Set<String> persons = new HashSet<>();

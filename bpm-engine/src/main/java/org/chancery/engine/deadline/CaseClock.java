@@ -75,7 +75,8 @@ public final class CaseClock {
      * @param from when its dates were set
      */
     void adopt(Instant from, List<Limits> possible, Counting counting) {
-        Optional<Dates> alone = kept.filter(one -> one.course().isEmpty() && one.ended().isEmpty())
+        Optional<Dates> alone = kept.filter(
+                        one -> one.course().isEmpty() && one.ended().isEmpty())
                 .map(Kept::dates);
         if (alone.isEmpty()) {
             return;
@@ -84,7 +85,8 @@ public final class CaseClock {
             Course course = Course.started(limits, from);
             Counted counted = count(course, counting);
             if (Arrays.stream(Limit.values())
-                    .allMatch(limit -> counted.dates().of(limit).equals(alone.get().of(limit)))) {
+                    .allMatch(limit ->
+                            counted.dates().of(limit).equals(alone.get().of(limit)))) {
                 record.started(course, counting);
                 table.put(number, course, counted.dates(), true);
                 record.dates(counted.dates(), counted.calendar());

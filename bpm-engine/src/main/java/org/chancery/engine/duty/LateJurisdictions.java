@@ -78,7 +78,12 @@ public final class LateJurisdictions implements Runnable {
         // What takes one round may be looked through again at each start; it is not worth a record.
         boolean remembered = last && !seen.upTo().isEmpty();
         if (remembered) {
-            Sql.change(connection, "insert into CH_REGISTER (REGISTER_, KEY_, VALUE_) values (?, ?, ?)", REGISTER, KEY, upTo);
+            Sql.change(
+                    connection,
+                    "insert into CH_REGISTER (REGISTER_, KEY_, VALUE_) values (?, ?, ?)",
+                    REGISTER,
+                    KEY,
+                    upTo);
         }
         if (noted > 0 || remembered) {
             CaseTransitions.annotate(

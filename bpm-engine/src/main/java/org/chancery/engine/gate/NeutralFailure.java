@@ -53,7 +53,8 @@ public final class NeutralFailure extends RuntimeException {
         return switch (of(thrown)) {
             case NeutralFailure neutral -> neutral;
             case EngineException refusal -> new NeutralFailure(refusal.code(), refusal);
-            case OptimisticLockingException lost -> new OptimisticLockingException(named(lost).getMessage());
+            case OptimisticLockingException lost ->
+                new OptimisticLockingException(named(lost).getMessage());
             case Throwable other -> named(other);
         };
     }

@@ -78,7 +78,8 @@ public final class InboxDesk implements Inboxes {
      */
     public int ahead(String taskId, String group) {
         long now = clock.millis();
-        Comparator<OpenTask> order = Comparator.comparing(task -> task.row(now, Optional.empty()), Sort.URGENCY.order());
+        Comparator<OpenTask> order =
+                Comparator.comparing(task -> task.row(now, Optional.empty()), Sort.URGENCY.order());
         return open.current(piles -> piles.of(Set.of(taskId))).stream()
                 .map(pile -> pile.tasks().getFirst())
                 .mapToInt(own -> (int) queue(group)

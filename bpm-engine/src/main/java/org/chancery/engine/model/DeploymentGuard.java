@@ -12,7 +12,6 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.gate.VersionInForce;
 import org.chancery.engine.identity.Acting;

@@ -46,8 +46,9 @@ record CaseCounts(Connection connection) {
                 : " and e.SUSPENSION_STATE_ " + (request.act() == Act.RESUME ? "= " : "<> ") + SUSPENDED;
         return Sql.ask(
                 connection,
-                "select distinct c.NUMBER_, c.STARTED_AT_" + RUNNING + " join ACT_RE_PROCDEF d on d.ID_ = e.PROC_DEF_ID_"
-                        + " where d.KEY_ = ? and d.VERSION_ = ?" + state + " order by c.STARTED_AT_, c.NUMBER_",
+                "select distinct c.NUMBER_, c.STARTED_AT_" + RUNNING
+                        + " join ACT_RE_PROCDEF d on d.ID_ = e.PROC_DEF_ID_" + " where d.KEY_ = ? and d.VERSION_ = ?"
+                        + state + " order by c.STARTED_AT_, c.NUMBER_",
                 row -> row.getString(1),
                 request.subject(),
                 request.from());

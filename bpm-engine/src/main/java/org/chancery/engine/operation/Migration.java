@@ -205,8 +205,8 @@ final class Migration {
         if (processes.isEmpty()) {
             throw new AlreadyDone("operation.other-version", Map.of());
         }
-        MigrationPlan plan = plan(
-                processes.stream().flatMap(id -> cases.tokens(id).stream()).toList());
+        MigrationPlan plan =
+                plan(processes.stream().flatMap(id -> cases.tokens(id).stream()).toList());
         processes.forEach(process -> requireKnownHands(process, cases.tokens(process)));
         boolean own = processes.contains(file.rootId());
         order.tell(

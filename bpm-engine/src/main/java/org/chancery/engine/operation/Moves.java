@@ -24,7 +24,10 @@ record Moves(OpenCases cases, DeployedFiles files) {
 
     MoveRules rules(CaseFile file) {
         return new MoveRules(
-                ways(files, file.definitionId()), cases.tokens(file.rootId()), cases.visited(file.rootId()), cases.completed(file.rootId()));
+                ways(files, file.definitionId()),
+                cases.tokens(file.rootId()),
+                cases.visited(file.rootId()),
+                cases.completed(file.rootId()));
     }
 
     void modify(Connection connection, Order order, String number, Move move) {

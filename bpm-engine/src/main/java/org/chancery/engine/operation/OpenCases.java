@@ -72,7 +72,12 @@ record OpenCases(ProcessEngine engine) {
 
     /** Its own, and those that it has called and that still run. */
     Stream<ProcessInstance> processes(CaseFile file) {
-        return engine.getRuntimeService().createProcessInstanceQuery().rootProcessInstanceId(file.rootId()).list().stream();
+        return engine
+                .getRuntimeService()
+                .createProcessInstanceQuery()
+                .rootProcessInstanceId(file.rootId())
+                .list()
+                .stream();
     }
 
     /** Elements of this process instance, one for each token, sorted. */

@@ -33,10 +33,13 @@ record Inspection(Tasks tasks, DeployedFiles files) {
                 .filter(FormField::takesPersonal)
                 .map(FormField::key)
                 .toList();
-        List<String> shown = fields(task.definitionId(), Optional.ofNullable(process.taskForms().get(task.element())))
-                .stream()
-                .map(FormField::key)
-                .toList();
+        List<String> shown =
+                fields(
+                                task.definitionId(),
+                                Optional.ofNullable(process.taskForms().get(task.element())))
+                        .stream()
+                        .map(FormField::key)
+                        .toList();
         return !personal.isEmpty() && shown.containsAll(personal);
     }
 

@@ -28,7 +28,10 @@ final class Names {
 
     private static Stream<String> members(String entry) {
         try {
-            return JSON.readTree(entry).valueStream().filter(JsonNode::isTextual).map(JsonNode::asText);
+            return JSON.readTree(entry)
+                    .valueStream()
+                    .filter(JsonNode::isTextual)
+                    .map(JsonNode::asText);
         } catch (JsonProcessingException e) { // its message quotes the entry
             throw new IllegalStateException("an entry of a list was not kept as JSON");
         }
@@ -37,7 +40,10 @@ final class Names {
     /** Whether a text holds one of them whole; case, width, spaces and punctuation do not matter. */
     static boolean standIn(String text, List<Kept> fields) {
         String searched = bare(text);
-        return fields.stream().flatMap(Names::of).map(Names::bare).anyMatch(name -> tells(name) && searched.contains(name));
+        return fields.stream()
+                .flatMap(Names::of)
+                .map(Names::bare)
+                .anyMatch(name -> tells(name) && searched.contains(name));
     }
 
     /** Two ideographs are a name; three letters or digits, and what a check found, stand in any text. */

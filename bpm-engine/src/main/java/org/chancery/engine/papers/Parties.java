@@ -134,7 +134,9 @@ final class Parties {
             labels.put(language, texts.getOrDefault("field." + field, field) + place);
         }
         return new Party(
-                name, labels, reader.sight().shows(name) ? Names.of(first).findFirst().orElse("") : "");
+                name,
+                labels,
+                reader.sight().shows(name) ? Names.of(first).findFirst().orElse("") : "");
     }
 
     /** The ids that those will have whom a task's form can yet bring into the case. */
@@ -160,7 +162,8 @@ final class Parties {
     private int nextPlace(String list) {
         return kept.stream()
                 .map(Kept::field)
-                .filter(name -> FieldTable.isEntry(name) && FieldTable.field(name).equals(list))
+                .filter(name ->
+                        FieldTable.isEntry(name) && FieldTable.field(name).equals(list))
                 .mapToInt(name -> FieldTable.place(name) + 1)
                 .max()
                 .orElse(0);

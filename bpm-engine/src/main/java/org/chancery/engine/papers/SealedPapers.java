@@ -45,6 +45,11 @@ public record SealedPapers(Connection connection, PersonKeys keys) {
                 .stream()
                 .filter(one -> one.persons().stream().noneMatch(keys::erased))
                 .map(one -> new Paper(
-                        number, kind, one.by(), one.organisation(), one.at(), !Collections.disjoint(one.persons(), erased)));
+                        number,
+                        kind,
+                        one.by(),
+                        one.organisation(),
+                        one.at(),
+                        !Collections.disjoint(one.persons(), erased)));
     }
 }

@@ -46,7 +46,8 @@ public final class OfferedWork extends ExternalTaskManager {
             List<ExternalTaskEntity> found =
                     super.selectExternalTasksForTopics(topics, Math.clamp(wanted, 0, Integer.MAX_VALUE), order);
             List<ExternalTaskEntity> own = found.stream()
-                    .filter(task -> !others.contains(task.getId()) && worker.get().mayTake(task))
+                    .filter(task ->
+                            !others.contains(task.getId()) && worker.get().mayTake(task))
                     .limit(most)
                     .toList();
             if (own.size() == most || found.size() < wanted) {

@@ -14,7 +14,8 @@ record WorkerGuard(String element) implements ExecutionListener {
 
     @Override
     public void notify(DelegateExecution execution) {
-        // An error or a condition that follows from a report is the worker's verdict too, though told as a cancellation.
+        // An error or a condition that follows from a report is the worker's verdict too, though told as a
+        // cancellation.
         if (execution.isCanceled() && !DutySession.current().reported.contains(execution.getId())) {
             return;
         }

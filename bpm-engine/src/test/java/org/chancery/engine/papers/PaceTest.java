@@ -47,6 +47,7 @@ class PaceTest {
     private void waits(long seconds, int times) {
         assertThatThrownBy(() -> pace.take("li", times))
                 .isInstanceOfSatisfying(
-                        NotPermitted.class, refusal -> assertThat(refusal.details()).containsEntry("seconds", seconds));
+                        NotPermitted.class,
+                        refusal -> assertThat(refusal.details()).containsEntry("seconds", seconds));
     }
 }

@@ -104,7 +104,11 @@ class FourEyesRestTest {
             office.duties.place(ADMIN, "p-cashier", "till", true);
             assertThat(fetched("cashier", 1)).containsExactly(north.getLast());
             assertThat(fetched("cashier", 1)).isEmpty();
-            refused("task.other-jurisdiction", "cashier", "/external-task/" + office.work(south.getFirst()) + "/lock", LOCK);
+            refused(
+                    "task.other-jurisdiction",
+                    "cashier",
+                    "/external-task/" + office.work(south.getFirst()) + "/lock",
+                    LOCK);
             refused("task.worker-confined", "cashier", "/signal", "{\"name\":\"amr-stop\"}");
 
             office.duties.place(ADMIN, "p-cashier", "desk", true);

@@ -47,7 +47,8 @@ final class Browser {
                                 .formParam("password", ClerkAccounts.PASSWORD)
                                 .formParam("_csrf", "#{csrf}")
                                 .check(
-                                        currentLocationRegex("/login(?!\\?busy)").notExists(),
+                                        currentLocationRegex("/login(?!\\?busy)")
+                                                .notExists(),
                                         currentLocation().saveAs("landed"))));
     }
 
@@ -57,7 +58,8 @@ final class Browser {
      * @param check throws if the page is wrong
      */
     static ChainBuilder load(String name, Function<Session, String> query, BiConsumer<Shown, Session> check) {
-        Function<Session, String> navigation = session -> event(BODY, "ui-navigate", """
+        Function<Session, String> navigation =
+                session -> event(BODY, "ui-navigate", """
                 "route":"inbox","query":"%s","appShellTitle":"","historyState":null,"trigger":""\
                 """.formatted(query.apply(session)));
         return exec(
@@ -78,7 +80,9 @@ final class Browser {
 
     static ChainBuilder leave() {
         return doIf(session -> session.contains("ui"))
-                .then(exec(post("page left", session -> "\"rpc\":[],\"UNLOAD\":true")), exec(session -> session.remove("ui")));
+                .then(
+                        exec(post("page left", session -> "\"rpc\":[],\"UNLOAD\":true")),
+                        exec(session -> session.remove("ui")));
     }
 
     /** On something that came with the last answer. */

@@ -28,14 +28,22 @@ final class ClerkAccounts {
         List<Map<String, Object>> accounts = IntStream.range(0, Permits.CLERKS)
                 .mapToObj(Permits::clerk)
                 .map(name -> Map.of(
-                        "username", name,
-                        "passwordHash", hash,
-                        "personId", name,
-                        "names", Map.of("en", name),
-                        "organisation", "amr",
-                        "roles", List.of("CLERK"),
-                        "groups", List.of("amr"),
-                        "demo", true))
+                        "username",
+                        name,
+                        "passwordHash",
+                        hash,
+                        "personId",
+                        name,
+                        "names",
+                        Map.of("en", name),
+                        "organisation",
+                        "amr",
+                        "roles",
+                        List.of("CLERK"),
+                        "groups",
+                        List.of("amr"),
+                        "demo",
+                        true))
                 .toList();
         Files.write(data.resolve("accounts.json"), new ObjectMapper().writeValueAsBytes(accounts));
     }

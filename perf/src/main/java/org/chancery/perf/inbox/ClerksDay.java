@@ -170,7 +170,8 @@ public final class ClerksDay extends Simulation {
         lines.add(said(
                 "As soon as it is ready: the first list %.1f s, the first search %.1f s",
                 firstList.get() / 1e3, firstSearch.get() / 1e3));
-        lines.add(said("%-32s %7s %9s %9s %s", "first page with counts", "times", "median ms", "p95 ms", "after 1 min"));
+        lines.add(
+                said("%-32s %7s %9s %9s %s", "first page with counts", "times", "median ms", "p95 ms", "after 1 min"));
         for (Map<String, Times> table : List.of(lists, acts)) {
             table.forEach((name, times) -> lines.add(said(
                     "%-32s %7d %9.0f %9.0f %11.0f",
@@ -180,7 +181,8 @@ public final class ClerksDay extends Simulation {
                     times.all().percentile(0.95),
                     times.later().percentile(0.95))));
         }
-        lines.add(said("Listed: %,d at first, %,d at last; %,d completed", atFirst.get(), atLast.get(), completed.get()));
+        lines.add(
+                said("Listed: %,d at first, %,d at last; %,d completed", atFirst.get(), atLast.get(), completed.get()));
         lines.add(said(
                 "The slowest list: p95 %.0f ms, after the first minute %.0f ms; the aim is %d",
                 slowest(Times::all), slowest(Times::later), AIM_MILLIS));

@@ -59,8 +59,7 @@ record FilledFolder(Path data, int open, int closed) {
             if (status.checked().isEmpty() || !status.agrees()) {
                 throw new IOException("the database in " + data + " is not what its ledger says: " + status);
             }
-            System.out.printf(
-                    Locale.ROOT, "%,d rows are what the ledger says: %.0f s%n", status.rows(), since(begun));
+            System.out.printf(Locale.ROOT, "%,d rows are what the ledger says: %.0f s%n", status.rows(), since(begun));
         }
         ClerkAccounts.write(data);
         Files.createFile(filled);

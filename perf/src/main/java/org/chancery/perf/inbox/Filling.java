@@ -79,7 +79,8 @@ final class Filling {
                 Template.insert(
                         connection,
                         batch.stream()
-                                .flatMap(serial -> template.copy(serial).stream().map(row -> varied(row, serial)))
+                                .flatMap(
+                                        serial -> template.copy(serial).stream().map(row -> varied(row, serial)))
                                 .toList());
                 for (long serial : batch) {
                     String person = template.applicant(serial);

@@ -78,7 +78,8 @@ public record InboxBench(Path jar, List<String> settings, Path folder) {
                 if (!right) {
                     throw new IOException("not all answers were right:\n" + Files.readString(output));
                 }
-                double busy = (double) console.processorTime().minus(untilReady).toNanos() / (System.nanoTime() - ready);
+                double busy =
+                        (double) console.processorTime().minus(untilReady).toNanos() / (System.nanoTime() - ready);
                 out.accept(String.format(
                         Locale.ROOT,
                         "The node: %.1f processors busy; heap after a full collection %d MB, of %d allowed; resident at most %s",

@@ -61,7 +61,9 @@ final class Shown {
     /** With that of all nodes below it. */
     private String text(int node) {
         Optional<String> own = Optional.ofNullable(values.get(node)).map(all -> all.get("text"));
-        return Stream.concat(own.stream(), children.getOrDefault(node, List.of()).stream().map(this::text))
+        return Stream.concat(
+                        own.stream(),
+                        children.getOrDefault(node, List.of()).stream().map(this::text))
                 .collect(Collectors.joining(" "));
     }
 

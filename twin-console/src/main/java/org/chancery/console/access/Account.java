@@ -66,7 +66,8 @@ public record Account(
 
     /** The same without a name to show. */
     Account unnamed() {
-        return new Account(username, passwordHash, personId, Map.of(), organisation, roles, groups, demo, providerSubject);
+        return new Account(
+                username, passwordHash, personId, Map.of(), organisation, roles, groups, demo, providerSubject);
     }
 
     @Override

@@ -64,7 +64,8 @@ public final class Accounts {
                     throw new Unusable(file, "two accounts are named '" + account.username() + "'", null);
                 }
                 if (bySubject(account.providerSubject()).isPresent()) {
-                    throw new Unusable(file, "'" + account.username() + "' has another account's providerSubject", null);
+                    throw new Unusable(
+                            file, "'" + account.username() + "' has another account's providerSubject", null);
                 }
                 index(account);
             }

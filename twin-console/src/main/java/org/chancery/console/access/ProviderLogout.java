@@ -45,7 +45,8 @@ record ProviderLogout(IdentityProvider provider) implements LogoutSuccessHandler
         Map<String, String> told = new LinkedHashMap<>();
         told.put("client_id", client.getClientId());
         told.put("post_logout_redirect_uri", login);
-        // Too long for the ticket, so gone after a change of node: the provider then asks the person whether they mean it.
+        // Too long for the ticket, so gone after a change of node: the provider then asks the person whether they mean
+        // it.
         person.idToken().ifPresent(token -> told.put("id_token_hint", token));
         UriComponentsBuilder address = UriComponentsBuilder.fromUriString(end);
         told.keySet().forEach(name -> address.queryParam(name, "{" + name + "}"));

@@ -58,7 +58,9 @@ public class RatedCase extends Section {
         date(list, "case.ended", rated.ended());
         Element more = new Element("details");
         more.appendChild(new Element("summary").setText(getTranslation("case.facts")));
-        more.appendChild(new CaseFacts(texts).list(subject.definitionId(), subject.fields()).getElement());
+        more.appendChild(new CaseFacts(texts)
+                .list(subject.definitionId(), subject.fields())
+                .getElement());
         Paragraph hint = new Paragraph(getTranslation("rated.hint"));
         hint.addClassName("muted");
         add(heading.apply(getTranslation("rated.title")), hint, list);

@@ -84,7 +84,8 @@ record StepWords(
                     case "status" -> translate("status." + fact(step, "status"));
                     case "decision" -> rules(step);
                     case "deviation-proposed", "deviation-recorded" ->
-                        OperatorSteps.ground(String.valueOf(step.details().getOrDefault("ground", "")), this::translate);
+                        OperatorSteps.ground(
+                                String.valueOf(step.details().getOrDefault("ground", "")), this::translate);
                     case "erasure-requested", "erasure-declined", "erasure-confirmed", "erased" ->
                         translate("erasure.ground." + step.details().get("ground"));
                     case "message-sent", "message-received", "message-delivered" -> message(step);

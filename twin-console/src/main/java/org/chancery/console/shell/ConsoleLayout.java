@@ -47,7 +47,10 @@ public class ConsoleLayout extends AppLayout {
         addToNavbar(help); // a closed drawer would hide it
         Navigation navigation = new Navigation(person.roles())
                 .with("notices", () -> new UnreadCount(engine.workplace().notices()::unread, "notices.unread", live))
-                .with("mentions", () -> new UnreadCount(engine.workplace().papers()::unreadMentions, "papers.mentions.unread", live));
+                .with(
+                        "mentions",
+                        () -> new UnreadCount(
+                                engine.workplace().papers()::unreadMentions, "papers.mentions.unread", live));
         addToDrawer(who(person), navigation, help.button());
     }
 

@@ -29,7 +29,9 @@ public class Ticks extends HtmlContainer {
 
     /** With what to mind, below the legend. */
     public Ticks hinting(String hint) {
-        getElement().insertChild(1, new Element("div").setAttribute("class", "muted").setText(hint));
+        getElement()
+                .insertChild(
+                        1, new Element("div").setAttribute("class", "muted").setText(hint));
         return this;
     }
 

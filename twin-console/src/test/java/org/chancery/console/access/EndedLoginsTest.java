@@ -158,7 +158,9 @@ class EndedLoginsTest extends AtTwoNodes {
         MockHttpSession held = (MockHttpSession) request.getSession();
         Cookie byPassword = signedIn(first, liu, new MockHttpSession());
         LastingLogin second = node("voter-2", accounts(liu), false);
-        assertThat(open.get("voter-2").of("p-liu")).map(OpenLogins.Open::passkey).containsOnly("lost", "");
+        assertThat(open.get("voter-2").of("p-liu"))
+                .map(OpenLogins.Open::passkey)
+                .containsOnly("lost", "");
         assertThat(whoIsIn(second, ticket(response))).contains("liu");
 
         removedPasskeys.add("lost");

@@ -258,7 +258,8 @@ class ClockCasesIT {
         assertThat(records.getFirst()).contains("calendar-set", "2026-01-01", "2026-01-04", "2026-10-07", "2026-10-10");
         assertThat(records.subList(1, records.size()))
                 .isNotEmpty()
-                .allSatisfy(record -> assertThat(record).contains("\"deadlines\"").doesNotContain("calendar-set"));
+                .allSatisfy(
+                        record -> assertThat(record).contains("\"deadlines\"").doesNotContain("calendar-set"));
     }
 
     @Test

@@ -19,7 +19,9 @@ class CalendarMetricsTest {
 
     @Test
     void theOfficialCalendarsEndBeforeTheProvisionalOnes() {
-        assertThat(daysLeft("2026-12-21T16:00:00Z")).as("22 December in Beijing").containsExactly(10.0, 741.0);
+        assertThat(daysLeft("2026-12-21T16:00:00Z"))
+                .as("22 December in Beijing")
+                .containsExactly(10.0, 741.0);
         assertThat(daysLeft("2028-12-31T00:00:00Z")).containsExactly(0.0, 1.0);
         assertThat(daysLeft("2029-03-01T00:00:00Z")).containsExactly(0.0, 0.0);
     }
