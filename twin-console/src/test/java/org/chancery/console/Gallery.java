@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Looks at a page as people see it: on a desk's screen, a wide one and a phone, light and dark, and notes what nobody
- * should have to see. Keeps two pictures of it, and with {@code -Dchancery.pictures=all} one of each look.
+ * should have to see. Keeps two pictures of it; with {@code -Dchancery.pictures=all} one of each look, and asks every
+ * rule of each.
  */
 final class Gallery {
 
@@ -86,16 +87,16 @@ final class Gallery {
         if (ALL_PICTURES || width == PHONE) {
             picture(page, name + "-dark");
         }
-        if (width == DESK) {
+        if (ALL_PICTURES) {
+            Axe.broken(page).forEach(rule -> findings.add(name + "-dark: " + rule));
+        } else if (width == DESK) {
             Axe.brokenByColours(page).forEach(rule -> findings.add(name + "-dark: " + rule));
         }
         light(page, ColorScheme.LIGHT);
         if (ALL_PICTURES || width == DESK) {
             picture(page, name + "-light");
         }
-        if (width != WIDE) {
-            Axe.broken(page).forEach(rule -> findings.add(name + "-light: " + rule));
-        }
+        Axe.broken(page).forEach(rule -> findings.add(name + "-light: " + rule));
     }
 
     /** Vaadin's parts fade from one colour to the other, and halfway they have no contrast. */
