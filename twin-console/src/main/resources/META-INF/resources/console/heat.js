@@ -1,7 +1,7 @@
 // Puts the marks of figures.Heat on a chancery-diagram, once that is drawn.
 window.chanceryHeat = async (diagram, marks) => {
   await diagram.drawn;
-  if (!diagram.isConnected) return;
+  if (!diagram.isConnected || !diagram.viewer) return;
   const canvas = diagram.viewer.get('canvas');
   // notes keep their size, so the smaller the diagram is drawn, the fewer have room (figures.css)
   const tell = (scale) => (diagram.dataset.zoom = scale < 0.25 ? 'far' : scale < 0.6 ? 'middle' : 'near');

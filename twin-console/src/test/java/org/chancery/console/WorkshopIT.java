@@ -155,6 +155,7 @@ class WorkshopIT {
         assertThat(page.locator(".rows .batch-progress").first()).containsText("已完成 3 项，共 3 项");
         page.navigate("intervene?case=" + numbers.getLast());
         assertThat(page.locator(".operator-acts")).containsText("人工重试。剩余尝试次数由 0 改为 1");
+        assertThat(page.locator("chancery-diagram")).containsText("未附流程图");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.chancery.console.shell.BundledScripts;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,6 +22,7 @@ public class Diagram extends Component {
     private static final long serialVersionUID = 1;
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String ELEMENT = "element.";
+    private static final Pattern LAID_OUT = Pattern.compile("<([\\w.-]+:)?BPMNPlane\\b");
 
     @Override
     protected void onAttach(AttachEvent attached) {
@@ -28,7 +30,7 @@ public class Diagram extends Component {
     }
 
     /**
-     * @param xml BPMN 2.0 XML
+     * @param xml BPMN 2.0 XML; a model runs without a layout too, and then a sentence stands in its place
      * @param label what the diagram shows, for those who hear it
      * @param texts texts of the model; {@code element.<id>} replaces the names in the diagram
      * @param tokens ids of elements where the case stands
@@ -42,6 +44,10 @@ public class Diagram extends Component {
             List<String> tokens,
             List<String> passed,
             Collection<String> stuck) {
+        if (!LAID_OUT.matcher(xml).find()) {
+            sayThereIsNone();
+            return;
+        }
         Map<String, String> names = new HashMap<>();
         texts.forEach((key, text) -> {
             if (key.startsWith(ELEMENT)) {
@@ -73,5 +79,16 @@ public class Diagram extends Component {
                         getTranslation("diagram.whole")));
         // kept for scripts that add to the drawing once it is there
         getElement().executeJs("this.drawn = this.show($0)", JSON.writeValueAsString(what));
+    }
+
+    private void sayThereIsNone() {
+        getElement().executeJs("""
+                const note = document.createElement('p');
+                note.className = 'empty';
+                note.textContent = $0;
+                this.resizes?.disconnect();
+                this.viewer?.destroy();
+                this.viewer = this.drawn = undefined;
+                this.replaceChildren(note);""", getTranslation("diagram.none"));
     }
 }
