@@ -1,10 +1,12 @@
 package org.chancery.perf.inbox;
 
 import static io.gatling.javaapi.core.CoreDsl.StringBody;
+import static io.gatling.javaapi.core.CoreDsl.asLongAs;
 import static io.gatling.javaapi.core.CoreDsl.bodyString;
 import static io.gatling.javaapi.core.CoreDsl.doIf;
 import static io.gatling.javaapi.core.CoreDsl.exec;
 import static io.gatling.javaapi.core.CoreDsl.jsonPath;
+import static io.gatling.javaapi.core.CoreDsl.pause;
 import static io.gatling.javaapi.core.CoreDsl.regex;
 import static io.gatling.javaapi.core.CoreDsl.responseTimeInMillis;
 import static io.gatling.javaapi.http.HttpDsl.currentLocation;
@@ -16,6 +18,7 @@ import io.gatling.javaapi.core.Session;
 import io.gatling.javaapi.http.HttpRequestActionBuilder;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
@@ -29,6 +32,7 @@ final class Browser {
 
     private static final String PAGE = "page";
     private static final int BODY = 1;
+    private static final int ATTEMPTS = 30;
 
     private Browser() {}
 
@@ -102,8 +106,21 @@ final class Browser {
                 check);
     }
 
+    /** Again after a second where the console asks for that; the time is that of all attempts and waits. */
     private static ChainBuilder act(String name, Function<Session, String> event, BiConsumer<Shown, Session> check) {
-        return exec(exec(session -> session.set(TOOK, 0)), send(name, event, check));
+        BiPredicate<Shown, Session> again = (page, session) -> page.asksAgain() && session.getInt("attempt") < ATTEMPTS;
+        ChainBuilder attempt = exec(
+                exec(session -> session.set("attempt", session.getInt("attempt") + 1)),
+                send(name, session -> session.getString("act"), (page, session) -> {
+                    if (!again.test(page, session)) {
+                        check.accept(page, session);
+                    }
+                }));
+        return exec(
+                exec(session -> session.set(TOOK, 0).set("attempt", 0).set("act", event.apply(session))),
+                attempt,
+                asLongAs(session -> again.test(last(session), session), false)
+                        .on(pause(1), exec(session -> session.set(TOOK, session.getInt(TOOK) + 1_000)), attempt));
     }
 
     private static ChainBuilder send(String name, Function<Session, String> event, BiConsumer<Shown, Session> check) {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 final class Shown {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern AGAIN = Pattern.compile("未记录：|缺席的节点后重试|尚不能确定是否已记录");
 
     private final Map<Integer, Map<String, String>> values = new HashMap<>();
     private final Map<Integer, List<Integer>> children = new HashMap<>();
@@ -55,7 +57,8 @@ final class Shown {
         return all(name, value).stream()
                 .filter(node -> values.get(node).get(name).equals(value))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the page has nothing with the " + name + " " + value));
+                .orElseThrow(() -> new IllegalStateException(
+                        "the page has nothing with the " + name + " " + value + "; its alerts: " + alerts()));
     }
 
     /** With that of all nodes below it. */
@@ -65,6 +68,17 @@ final class Shown {
                         own.stream(),
                         children.getOrDefault(node, List.of()).stream().map(this::text))
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Whether it says that the ledger could not record the act, as during an election, and that it is to be repeated. */
+    boolean asksAgain() {
+        return values.values().stream()
+                .anyMatch(node -> AGAIN.matcher(node.getOrDefault("text", "")).find());
+    }
+
+    /** What it says has gone wrong. */
+    private List<String> alerts() {
+        return all("role", "alert").stream().map(this::text).toList();
     }
 
     /** The number on the link to a list. */
