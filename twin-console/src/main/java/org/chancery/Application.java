@@ -46,6 +46,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/inbox.css")
 @StyleSheet("console/workshop.css")
 @StyleSheet("console/papers.css")
+@StyleSheet("console/workbench.css")
 public class Application implements AppShellConfigurator {
 
     private static final long serialVersionUID = 1;

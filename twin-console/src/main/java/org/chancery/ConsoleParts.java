@@ -1,5 +1,6 @@
 package org.chancery;
 
+import org.chancery.console.workbench.Bench;
 import com.vaadin.flow.server.VaadinServiceInitListener;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -59,6 +60,18 @@ class ConsoleParts {
     @Bean
     Texts texts() {
         return new Texts(List.of("org.chancery.console.messages", "org.chancery.engine.messages"));
+    }
+
+    @Bean
+    Bench bench(
+            Engine engine,
+            Texts texts,
+            ModelTexts models,
+            Refusals refusals,
+            People people,
+            OfficeTime time,
+            LiveChanges live) {
+        return new Bench(engine, texts, models, refusals, people, time, live);
     }
 
     @Bean

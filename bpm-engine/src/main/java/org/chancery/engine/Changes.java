@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A method of the {@link Workplace} that changes something. In a cluster it is done once, by whoever leads, and what it
+ * A method of the {@link Workplace} or the {@link Workbench} that changes something. In a cluster it is done once, by whoever leads, and what it
  * changed can be read at this node when it returns; all other methods are answered from this node's own state.
  *
  * <p>It commits one record, or none. It returns nothing, or that record's {@linkplain RecordId id}, which then names

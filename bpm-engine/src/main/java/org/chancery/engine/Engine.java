@@ -20,6 +20,8 @@ public interface Engine extends AutoCloseable {
 
     Workplace workplace();
 
+    Workbench workbench();
+
     /** What the second opinion found in cases, and who has signed for them. */
     Seals seals();
 

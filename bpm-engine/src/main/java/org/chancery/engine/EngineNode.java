@@ -255,6 +255,11 @@ public final class EngineNode implements Engine {
     }
 
     @Override
+    public Workbench workbench() {
+        return desks.workbench();
+    }
+
+    @Override
     public Seals seals() {
         return desks.seals();
     }

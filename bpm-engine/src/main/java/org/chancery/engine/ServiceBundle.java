@@ -13,13 +13,25 @@ import java.util.Optional;
  * @param counting how the office counts days, if its works start clocks; the same for all services of a node
  * @param limits by process key, those with which its works start clocks: a case of an earlier release, which has dates
  *     alone, gets a clock with the first that gives just these dates
+ * @param scenarios file name to content, with which the first draft of the service begins; they are not deployed
  */
 public record ServiceBundle(
         String name,
         Map<String, byte[]> resources,
         Map<String, Work> works,
         Optional<Counting> counting,
-        Map<String, List<Limits>> limits) {
+        Map<String, List<Limits>> limits,
+        Map<String, String> scenarios) {
+
+    /** Of a service that comes without scenarios. */
+    public ServiceBundle(
+            String name,
+            Map<String, byte[]> resources,
+            Map<String, Work> works,
+            Optional<Counting> counting,
+            Map<String, List<Limits>> limits) {
+        this(name, resources, works, counting, limits, Map.of());
+    }
 
     /** Of a service that has no cases from before there were clocks. */
     public ServiceBundle(
@@ -36,5 +48,6 @@ public record ServiceBundle(
         resources = Map.copyOf(resources);
         works = Map.copyOf(works);
         limits = Map.copyOf(limits);
+        scenarios = Map.copyOf(scenarios);
     }
 }

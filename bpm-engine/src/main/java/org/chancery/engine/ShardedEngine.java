@@ -133,6 +133,20 @@ public final class ShardedEngine implements Engine {
                 new RoutedLogins(shards, applicants));
     }
 
+    /** Models are one for all shards, and so is the work on them; only what reads cases asks each. */
+    @Override
+    public Workbench workbench() {
+        Workbench one = main.workbench();
+        return new Workbench(
+                one.drafts(),
+                one.checks(),
+                one.comparisons(),
+                one.scenarios(),
+                one.backtests(),
+                one.enactments(),
+                one.insights());
+    }
+
     @Override
     public Seals seals() {
         return new RoutedSeals(shards);

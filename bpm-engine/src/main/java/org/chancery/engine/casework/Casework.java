@@ -1,5 +1,6 @@
 package org.chancery.engine.casework;
 
+import org.chancery.engine.Workbench;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -214,12 +215,16 @@ public final class Casework {
                         seals,
                         rounds)
                 .open();
+        Workbench workbench = new WorkbenchDesks(
+                        config, shard, ledger, opening, keys, engine, transactions, models, rights, cases, workplace, rounds)
+                .open();
         return new Faces(
                 new Desks(
                         PlainFailures.of(Models.class, models),
                         PlainFailures.of(Cases.class, cases),
                         PlainFailures.of(Tasks.class, tasks),
                         workplace,
+                        workbench,
                         PlainFailures.of(Seals.class, seals),
                         PlainFailures.of(Erasures.class, erasures),
                         new RestorationRecords(transactions),

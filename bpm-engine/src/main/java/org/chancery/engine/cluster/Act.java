@@ -35,11 +35,11 @@ sealed interface Act {
         return true;
     }
 
-    /** Any of the workplace. @param with its arguments */
+    /** Any of the workplace or the workbench. @param with its arguments */
     record Call(String face, String method, List<JsonNode> with) implements Act {
         @Override
         public String on(Desks desks) {
-            return Calls.make(this, desks.workplace());
+            return Calls.make(this, desks.workplace(), desks.workbench());
         }
 
         @Override

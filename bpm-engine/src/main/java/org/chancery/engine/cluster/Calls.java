@@ -1,5 +1,6 @@
 package org.chancery.engine.cluster;
 
+import org.chancery.engine.Workbench;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,7 +22,7 @@ import org.chancery.engine.Changes;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Workplace;
 
-/** Calls of the {@link Workplace} that {@linkplain Changes change something}, as acts and back again. */
+/** Calls of the {@link Workplace} and the {@link Workbench} that {@linkplain Changes change something}, as acts and back again. */
 final class Calls {
 
     private static final ObjectMapper JSON = new ObjectMapper()
@@ -46,12 +47,19 @@ final class Calls {
         }));
     }
 
-    /** Does a call at this node. */
-    static String make(Act.Call call, Workplace workplace) {
-        RecordComponent face = Arrays.stream(Workplace.class.getRecordComponents())
-                .filter(each -> each.getType().getSimpleName().equals(call.face()))
-                .findFirst()
-                .orElseThrow(Calls::unknown);
+    /** Does a call at this node. @param groups records whose components are faces */
+    static String make(Act.Call call, Record... groups) {
+        for (Record group : groups) {
+            for (RecordComponent face : group.getClass().getRecordComponents()) {
+                if (face.getType().getSimpleName().equals(call.face())) {
+                    return make(call, face, group);
+                }
+            }
+        }
+        throw unknown();
+    }
+
+    private static String make(Act.Call call, RecordComponent face, Record group) {
         Method method = Arrays.stream(face.getType().getMethods())
                 .filter(each -> each.isAnnotationPresent(Changes.class))
                 .filter(each -> each.getName().equals(call.method()))
@@ -61,7 +69,7 @@ final class Calls {
         Type[] types = method.getGenericParameterTypes();
         Object[] args = new Object[types.length];
         Arrays.setAll(args, place -> read(call.with().get(place), types[place]));
-        return Objects.toString(invoke(method, invoke(face.getAccessor(), workplace), args), "");
+        return Objects.toString(invoke(method, invoke(face.getAccessor(), group), args), "");
     }
 
     private static EngineException unknown() {

@@ -40,6 +40,7 @@ public final class Clustered {
                 new EveryCases(own.cases(), errands),
                 new EveryTasks(own.tasks(), errands),
                 own.workplace().behind(new ToLeader(errands)),
+                own.workbench().behind(new ToLeader(errands)),
                 new EverySeals(own.seals(), errands),
                 new EveryErasures(own.erasures(), errands),
                 new EveryRestorations(errands),

@@ -1,5 +1,6 @@
 package org.chancery.engine.cluster;
 
+import org.chancery.engine.Workbench;
 import java.util.Optional;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Erasures;
@@ -22,6 +23,7 @@ public record Desks(
         Cases cases,
         Tasks tasks,
         Workplace workplace,
+        Workbench workbench,
         Seals seals,
         Erasures erasures,
         Restorations restorations,

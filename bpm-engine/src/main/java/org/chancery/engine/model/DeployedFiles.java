@@ -221,7 +221,7 @@ public final class DeployedFiles {
         return named;
     }
 
-    private Map<String, byte[]> files(String deploymentId) {
+    Map<String, byte[]> files(String deploymentId) {
         Map<String, byte[]> known = deployments.get(deploymentId);
         if (known != null) {
             return known;

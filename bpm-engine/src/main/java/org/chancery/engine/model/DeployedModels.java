@@ -1,5 +1,7 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.Edition;
+import org.chancery.engine.ModelFiles;
 import java.io.ByteArrayInputStream;
 import java.time.Instant;
 import java.util.Comparator;
@@ -178,6 +180,30 @@ public final class DeployedModels implements Models {
                 .map(file -> files.texts(file.getKey(), file.getValue()))
                 .findFirst()
                 .orElseThrow(() -> new EngineException.NotFound("definition", definitionId));
+    }
+
+    /** All files that were deployed with a version. */
+    public ModelFiles files(Edition.Deployed version) {
+        ProcessDefinition definition = Optional.ofNullable(repository
+                        .createProcessDefinitionQuery()
+                        .processDefinitionKey(version.service())
+                        .processDefinitionVersion(Math.max(1, version.version()))
+                        .withoutTenantId()
+                        .singleResult())
+                .filter(found -> found.getVersion() == version.version())
+                .orElseThrow(() -> new EngineException.NotFound("definition", version.text()));
+        return ModelFiles.read(files.files(definition.getDeploymentId()));
+    }
+
+    /** The newest version of a process, if there is any. */
+    public Optional<Edition.Deployed> inForce(String service) {
+        return Optional.ofNullable(repository
+                        .createProcessDefinitionQuery()
+                        .processDefinitionKey(service)
+                        .withoutTenantId()
+                        .latestVersion()
+                        .singleResult())
+                .map(newest -> new Edition.Deployed(service, newest.getVersion()));
     }
 
     /** The newest version of a service in force. */

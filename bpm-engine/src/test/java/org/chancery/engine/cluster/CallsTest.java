@@ -3,6 +3,8 @@ package org.chancery.engine.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.chancery.engine.Workbench;
+import java.util.stream.Stream;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -16,7 +18,10 @@ class CallsTest {
 
     @Test
     void whatChangesSomethingCanBeAnsweredByTheNextLeader() {
-        for (RecordComponent face : Workplace.class.getRecordComponents()) {
+        List<RecordComponent> faces = Stream.of(Workplace.class, Workbench.class)
+                .flatMap(group -> Arrays.stream(group.getRecordComponents()))
+                .toList();
+        for (RecordComponent face : faces) {
             List<Method> acts = Arrays.stream(face.getType().getMethods())
                     .filter(method -> method.isAnnotationPresent(Changes.class))
                     .toList();
@@ -29,7 +34,7 @@ class CallsTest {
     void anotherNodeCanAskForNothingElse() {
         for (Act.Call call :
                 List.of(new Act.Call("Papers", "hashCode", List.of()), new Act.Call("Engine", "close", List.of()))) {
-            assertThatThrownBy(() -> Calls.make(call, null))
+            assertThatThrownBy(() -> Calls.make(call, new Workplace(null, null, null, null, null, null, null, null, null)))
                     .isInstanceOfSatisfying(
                             EngineException.class,
                             refusal -> assertThat(refusal.code()).endsWith("nodes.other-release"));

@@ -1,0 +1,4 @@
+package org.chancery.engine;
+
+/** What the ledger tells of how a service runs. */
+public interface Insights {}

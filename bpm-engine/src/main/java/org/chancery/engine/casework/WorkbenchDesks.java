@@ -1,0 +1,79 @@
+package org.chancery.engine.casework;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.chancery.engine.Backtests;
+import org.chancery.engine.Checks;
+import org.chancery.engine.Comparisons;
+import org.chancery.engine.Drafts;
+import org.chancery.engine.Enactments;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.Insights;
+import org.chancery.engine.Scenarios;
+import org.chancery.engine.Workbench;
+import org.chancery.engine.Workplace;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.draft.DraftDesk;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.model.DeployedModels;
+import org.chancery.engine.rights.CaseRights;
+import org.chancery.engine.shard.OwnShard;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.PersonKeys;
+import org.chancery.engine.casefile.PlainFailures;
+import org.operaton.bpm.engine.ProcessEngine;
+
+/**
+ * Opens the faces of the {@link Workbench} over one engine.
+ *
+ * @param rounds gets what they have to see to unasked, while this node leads
+ */
+record WorkbenchDesks(
+        EngineConfig config,
+        OwnShard shard,
+        Ledger ledger,
+        Function<Leaf, Optional<PrivatePart>> opening,
+        PersonKeys keys,
+        ProcessEngine engine,
+        Transactions transactions,
+        DeployedModels models,
+        CaseRights rights,
+        CaseDesk cases,
+        Workplace workplace,
+        List<Runnable> rounds) {
+
+    Workbench open() {
+        return new Workbench(drafts(), checks(), comparisons(), scenarios(), backtests(), enactments(), insights())
+                .behind(PlainFailures::of);
+    }
+
+    private Drafts drafts() {
+        return new DraftDesk(transactions, models, config.services(), config.clock());
+    }
+
+    private Checks checks() {
+        return (actor, files) -> new Checks.Verdict(List.of(), List.of()); // SKELETON
+    }
+
+    private Comparisons comparisons() {
+        return (actor, before, after) -> List.of(); // SKELETON
+    }
+
+    private Scenarios scenarios() {
+        return (actor, files) -> new Scenarios.Report(List.of()); // SKELETON
+    }
+
+    private Backtests backtests() {
+        return (actor, files) -> Optional.empty(); // SKELETON
+    }
+
+    private Enactments enactments() {
+        return new Enactments() {}; // SKELETON
+    }
+
+    private Insights insights() {
+        return new Insights() {}; // SKELETON
+    }
+}

@@ -1,0 +1,115 @@
+package org.chancery.engine.draft;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.chancery.engine.Drafts.Revision;
+import org.chancery.engine.Edition;
+import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.casefile.Sql;
+
+/** The revisions of drafts, within one transaction. Each holds only the files that it changed. */
+public record RevisionTable(Connection connection) {
+
+    public ModelFiles files(Edition.Drafted revision) {
+        require(revision);
+        SortedMap<String, String> files = new TreeMap<>();
+        Sql.ask(
+                        connection,
+                        "select FILE_, HASH_ from CH_MODEL_CHANGE where DRAFT_ = ? and NUMBER_ <= ? order by NUMBER_",
+                        row -> Map.entry(row.getString(1), Optional.ofNullable(row.getString(2))),
+                        revision.draft(),
+                        (long) revision.revision())
+                .forEach(change -> files.compute(change.getKey(), (file, before) -> change.getValue().orElse(null)));
+        TextTable texts = new TextTable(connection);
+        files.replaceAll((file, hash) -> texts.get(hash));
+        return new ModelFiles(files);
+    }
+
+    /** The newest first. */
+    public List<Revision> all(String draft) {
+        Map<Integer, List<String>> changed = Sql.ask(
+                        connection,
+                        "select NUMBER_, FILE_ from CH_MODEL_CHANGE where DRAFT_ = ?",
+                        row -> Map.entry(row.getInt(1), row.getString(2)),
+                        draft)
+                .stream()
+                .sorted(Map.Entry.comparingByValue())
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, HashMap::new, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+        return Sql.ask(
+                connection,
+                "select * from CH_MODEL_REVISION where DRAFT_ = ? order by NUMBER_ desc",
+                row -> new Revision(
+                        row.getInt("NUMBER_"),
+                        Instant.ofEpochMilli(row.getLong("AT_")),
+                        row.getString("BY_"),
+                        row.getString("NAME_"),
+                        List.copyOf(changed.getOrDefault(row.getInt("NUMBER_"), List.of())),
+                        Optional.ofNullable(row.getObject("RESTORED_", Integer.class))),
+                draft);
+    }
+
+    /** @param files all that the draft has from then on */
+    void insert(String draft, Revision revision, ModelFiles files) {
+        long number = revision.number();
+        Sql.change(
+                connection,
+                "insert into CH_MODEL_REVISION (DRAFT_, NUMBER_, AT_, BY_, NAME_, RESTORED_) values (?, ?, ?, ?, ?, ?)",
+                draft,
+                number,
+                revision.at(),
+                revision.by(),
+                revision.name(),
+                revision.restored().map(Integer::longValue));
+        TextTable texts = new TextTable(connection);
+        for (String file : revision.changed()) {
+            Sql.change(
+                    connection,
+                    "insert into CH_MODEL_CHANGE (DRAFT_, NUMBER_, FILE_, HASH_) values (?, ?, ?, ?)",
+                    draft,
+                    number,
+                    file,
+                    Optional.ofNullable(files.texts().get(file)).map(texts::put));
+        }
+    }
+
+    void name(Edition.Drafted revision, String name) {
+        require(revision);
+        Sql.change(
+                connection,
+                "update CH_MODEL_REVISION set NAME_ = ? where DRAFT_ = ? and NUMBER_ = ?",
+                name,
+                revision.draft(),
+                (long) revision.revision());
+    }
+
+    /** Names of the files that were added, changed or removed. */
+    static List<String> changed(ModelFiles before, ModelFiles after) {
+        SortedSet<String> names = new TreeSet<>(before.with(after.texts()).texts().keySet());
+        names.removeIf(name -> after.texts().containsKey(name)
+                && after.texts().get(name).equals(before.texts().get(name)));
+        return List.copyOf(names);
+    }
+
+    private void require(Edition.Drafted revision) {
+        if (Sql.ask(
+                        connection,
+                        "select NUMBER_ from CH_MODEL_REVISION where DRAFT_ = ? and NUMBER_ = ?",
+                        row -> true,
+                        revision.draft(),
+                        (long) revision.revision())
+                .isEmpty()) {
+            throw new NotFound("draft", revision.text());
+        }
+    }
+}

@@ -1,0 +1,54 @@
+-- The analyst's workbench. Times are milliseconds since 1970 in UTC.
+
+-- Working copies of services. BASE_ is the version that one began with, null for a new service.
+create table CH_MODEL_DRAFT (
+    ID_ varchar(32) not null,
+    SERVICE_ varchar(255) not null,
+    TITLE_ varchar(255) not null,
+    BASE_ integer,
+    STATE_ varchar(16) not null,
+    EDITOR_ varchar(255) not null,
+    REVISION_ integer not null,
+    CHANGED_AT_ bigint not null,
+    primary key (ID_)
+);
+
+create table CH_MODEL_REVISION (
+    DRAFT_ varchar(32) not null,
+    NUMBER_ integer not null,
+    AT_ bigint not null,
+    BY_ varchar(255) not null,
+    NAME_ varchar(255) not null,
+    RESTORED_ integer,
+    primary key (DRAFT_, NUMBER_)
+);
+
+-- The files that a revision changed. HASH_ is null for one that it removed.
+create table CH_MODEL_CHANGE (
+    DRAFT_ varchar(32) not null,
+    NUMBER_ integer not null,
+    FILE_ varchar(255) not null,
+    HASH_ varchar(43),
+    primary key (DRAFT_, NUMBER_, FILE_)
+);
+
+-- Each content once, by its hash: UTF-8, deflated.
+create table CH_MODEL_TEXT (
+    HASH_ varchar(43) not null,
+    DEFLATED_ bytea not null,
+    primary key (HASH_)
+);
+
+create table CH_MODEL_COMMENT (
+    DRAFT_ varchar(32) not null,
+    ID_ varchar(32) not null,
+    PLACE_ integer not null,
+    FILE_ varchar(255) not null,
+    ELEMENT_ varchar(255) not null,
+    TEXT_ varchar(4000) not null,
+    BY_ varchar(255) not null,
+    AT_ bigint not null,
+    REVISION_ integer not null,
+    RESOLVED_BY_ varchar(255),
+    primary key (DRAFT_, ID_)
+);

@@ -1,0 +1,71 @@
+package org.chancery.console.workbench;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Nav;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Drafts;
+import org.chancery.engine.Drafts.Draft;
+
+/** Which draft this is, who edits it, and the way to its other screens. */
+class DraftHead extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    DraftHead(Bench bench, OpenDraft open, Tab shown, Runnable takeOver) {
+        addClassName("draft-head");
+        Draft draft = open.draft();
+        Anchor back = new Anchor("workbench", getTranslation("workbench.title"));
+        back.addClassName("back");
+        Paragraph facts = new Paragraph(
+                new Span(bench.service(draft.service(), getLocale())),
+                new Span(draft.base()
+                        .map(base -> getTranslation("workbench.base", base.version()))
+                        .orElseGet(() -> getTranslation("workbench.base.none"))),
+                new Span(getTranslation(
+                        "workbench.revision", draft.revision(), bench.time().minute(draft.changedAt(), getLocale()))),
+                state(bench, open));
+        facts.addClassName("draft-facts");
+        Actor actor = open.actor();
+        boolean writes = actor.is(Actor.Role.ANALYST) || actor.is(Actor.Role.ADMINISTRATOR);
+        if (writes && draft.state() == Drafts.State.OPEN && !open.mayEdit()) {
+            NativeButton button = new NativeButton(getTranslation("workbench.take-over"), click -> takeOver.run());
+            button.addClassName("action");
+            facts.add(button);
+        }
+        Div name = new Div(back, new H1(draft.title()), facts);
+        name.addClassName("draft-name");
+        add(name, tabs(draft, shown));
+    }
+
+    private Span state(Bench bench, OpenDraft open) {
+        Draft draft = open.draft();
+        Span state = new Span(
+                open.mayEdit()
+                        ? getTranslation("workbench.editor.you")
+                        : draft.state() == Drafts.State.OPEN
+                                ? getTranslation("workbench.editor", bench.person(draft.editor(), getLocale()))
+                                : getTranslation("workbench.state." + draft.state()));
+        state.addClassName("draft-state");
+        return state;
+    }
+
+    private Nav tabs(Draft draft, Tab shown) {
+        Nav tabs = new Nav();
+        tabs.addClassName("draft-tabs");
+        tabs.setAriaLabel(getTranslation("workbench.tabs"));
+        for (Tab tab : Tab.values()) {
+            Anchor link = new Anchor(tab.address(draft.id()), getTranslation("workbench.tab." + tab.code()));
+            link.getElement().setAttribute("data-tab", tab.code());
+            if (tab == shown) {
+                link.getElement().setAttribute("aria-current", "page");
+            }
+            tabs.add(link);
+        }
+        return tabs;
+    }
+}

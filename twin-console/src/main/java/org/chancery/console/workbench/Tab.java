@@ -1,0 +1,31 @@
+package org.chancery.console.workbench;
+
+import com.vaadin.flow.router.QueryParameters;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The screens of a draft, in the order of the work. Each has the route {@code workbench/NAME}. */
+public enum Tab {
+    EDIT,
+    CHECKS,
+    SCENARIOS,
+    CHANGES,
+    BACKTEST,
+    APPROVAL,
+    TIMELINE;
+
+    public String code() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** @param more further parameters: a name, its value, a name, … */
+    public String address(String draft, String... more) {
+        Map<String, List<String>> parameters = new LinkedHashMap<>(Map.of("draft", List.of(draft)));
+        for (int i = 0; i < more.length; i += 2) {
+            parameters.put(more[i], List.of(more[i + 1]));
+        }
+        return "workbench/" + code() + "?" + new QueryParameters(parameters).getQueryString();
+    }
+}
