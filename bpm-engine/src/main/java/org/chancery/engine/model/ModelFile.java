@@ -20,7 +20,7 @@ import org.xml.sax.SAXParseException;
  * @param name file name
  * @param root its document element
  */
-record ModelFile(String name, Element root) {
+public record ModelFile(String name, Element root) {
 
     /** Elements within elements: a deep model has some dozen, and whoever walks one needs the stack for them. */
     static final int MAX_DEPTH = 100;
@@ -29,7 +29,7 @@ record ModelFile(String name, Element root) {
     private static final String TOO_DEEP = "JAXP00010006";
 
     /** Why a file could not be read. */
-    static final class Unreadable extends Exception {
+    public static final class Unreadable extends Exception {
         private final transient Finding finding;
 
         private Unreadable(Finding finding, Throwable cause) {
@@ -37,12 +37,12 @@ record ModelFile(String name, Element root) {
             this.finding = finding;
         }
 
-        Finding finding() {
+        public Finding finding() {
             return finding;
         }
     }
 
-    static ModelFile read(String name, byte[] content) throws Unreadable {
+    public static ModelFile read(String name, byte[] content) throws Unreadable {
         try {
             return new ModelFile(
                     name, builder().parse(new ByteArrayInputStream(content)).getDocumentElement());

@@ -1,9 +1,12 @@
 package org.chancery.console.shell;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.Decision;
 import org.chancery.engine.Engine;
 
 /** Texts that came with a model, by language. A deployed version never changes, so they are read once. */
@@ -12,7 +15,7 @@ public final class ModelTexts {
     private final Engine engine;
     private final Map<String, Map<String, String>> known = new ConcurrentHashMap<>();
 
-    private final Map<String, DecisionWords> decisions = new ConcurrentHashMap<>();
+    private final Map<String, List<Decision>> decisions = new ConcurrentHashMap<>();
     private final Map<String, DiagramNames> diagrams = new ConcurrentHashMap<>();
 
     public ModelTexts(Engine engine) {
@@ -54,15 +57,19 @@ public final class ModelTexts {
      */
     public String rule(String definitionId, String model, String rule, Locale locale) {
         return Optional.ofNullable(of(definitionId, locale).get("rule." + rule))
-                .orElseGet(() -> decisions
-                        .computeIfAbsent(
-                                model,
-                                hash -> engine.models()
-                                        .byHash(hash)
-                                        .map(DecisionWords::of)
-                                        .orElse(DecisionWords.NONE))
-                        .rules()
-                        .getOrDefault(rule, rule));
+                .or(() -> decisions.computeIfAbsent(model, this::decisions).stream()
+                        .flatMap(decision -> decision.rules().stream())
+                        .filter(one -> one.id().equals(rule) && !one.description().isEmpty())
+                        .map(Decision.Rule::description)
+                        .findFirst())
+                .orElse(rule);
+    }
+
+    private List<Decision> decisions(String hash) {
+        return engine.models()
+                .byHash(hash)
+                .map(dmn -> Decision.in(new String(dmn, StandardCharsets.UTF_8)))
+                .orElse(List.of());
     }
 
     /** One of several texts by language tag, in the user's language if it is there. */
