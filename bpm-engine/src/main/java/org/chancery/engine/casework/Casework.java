@@ -146,8 +146,11 @@ public final class Casework {
         handlers.add(terms);
         engine.setCustomHistoryEventHandlers(handlers);
 
-        ModelCheck check = new ModelCheck(workNames(), config.checks().keySet());
-        engine.setCustomPreDeployers(List.of(new DeploymentGuard(check)));
+        engine.setCustomPreDeployers(List.of(new DeploymentGuard(modelCheck())));
+    }
+
+    private ModelCheck modelCheck() {
+        return new ModelCheck(workNames(), config.checks().keySet());
     }
 
     private Set<String> workNames() {
@@ -216,7 +219,19 @@ public final class Casework {
                         rounds)
                 .open();
         Workbench workbench = new WorkbenchDesks(
-                        config, shard, ledger, opening, keys, engine, transactions, models, rights, cases, workplace, rounds)
+                        config,
+                        shard,
+                        ledger,
+                        opening,
+                        keys,
+                        engine,
+                        transactions,
+                        models,
+                        modelCheck(),
+                        rights,
+                        cases,
+                        workplace,
+                        rounds)
                 .open();
         return new Faces(
                 new Desks(

@@ -14,9 +14,12 @@ import org.chancery.engine.Scenarios;
 import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
 import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.draft.Analysts;
 import org.chancery.engine.draft.DraftDesk;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.model.CheckDesk;
 import org.chancery.engine.model.DeployedModels;
+import org.chancery.engine.model.ModelCheck;
 import org.chancery.engine.rights.CaseRights;
 import org.chancery.engine.shard.OwnShard;
 import org.chancery.ledger.Leaf;
@@ -39,6 +42,7 @@ record WorkbenchDesks(
         ProcessEngine engine,
         Transactions transactions,
         DeployedModels models,
+        ModelCheck modelCheck,
         CaseRights rights,
         CaseDesk cases,
         Workplace workplace,
@@ -54,7 +58,7 @@ record WorkbenchDesks(
     }
 
     private Checks checks() {
-        return (actor, files) -> new Checks.Verdict(List.of(), List.of()); // SKELETON
+        return new CheckDesk(transactions, modelCheck, Analysts::mayRead);
     }
 
     private Comparisons comparisons() {

@@ -23,7 +23,7 @@ public final class ModelCheck {
     /** Largest file in bytes; a BPMN model of a whole agency has some hundred kilobytes. */
     private static final int MAX_FILE_BYTES = 2 * 1024 * 1024;
 
-    private static final List<Rule> RULES = List.of(
+    static final List<Rule> RULES = List.of(
             new NamespaceRule(),
             new ScriptRule(),
             new ClassNameRule(),
@@ -62,6 +62,13 @@ public final class ModelCheck {
      */
     public List<Finding> check(Map<String, byte[]> resources, Predicate<String> known) {
         List<Finding> findings = new ArrayList<>();
+        Files files = read(resources, known, findings);
+        RULES.stream().flatMap(rule -> rule.check(files)).forEach(findings::add);
+        return findings;
+    }
+
+    /** @param findings gets what is wrong with a file taken by itself */
+    Files read(Map<String, byte[]> resources, Predicate<String> known, List<Finding> findings) {
         List<ModelFile> processes = new ArrayList<>();
         List<ModelFile> decisions = new ArrayList<>();
         Map<String, FormSchema> forms = new TreeMap<>();
@@ -85,9 +92,7 @@ public final class ModelCheck {
                 default -> findings.add(new Finding(name, "", "model.file-type", Map.of()));
             }
         });
-        Files files = new Files(processes, decisions, forms, personal, works, known);
-        RULES.stream().flatMap(rule -> rule.check(files)).forEach(findings::add);
-        return findings;
+        return new Files(processes, decisions, forms, personal, works, known);
     }
 
     private static void read(String name, byte[] content, List<ModelFile> into, List<Finding> findings) {

@@ -1,0 +1,70 @@
+package org.chancery.engine.casework;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.chancery.engine.casework.Workbench.AMR_LI;
+import static org.chancery.engine.casework.Workbench.ANALYST;
+import static org.chancery.engine.casework.Workbench.AUDITOR;
+
+import java.util.List;
+import java.util.Map;
+import org.chancery.engine.Checks;
+import org.chancery.engine.EngineException.ModelRefused;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.Models;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The checks say what a deployment would say, and deploy nothing. */
+class ChecksTest {
+
+    private static final ModelFiles SOUND = ModelFiles.of(Map.of(
+            "licence.bpmn", Licence.BPMN + "\n",
+            "apply.form", Licence.APPLY,
+            "register.form", Licence.REGISTER,
+            "supplement.form", Licence.SUPPLEMENT,
+            "tax.form", Licence.TAX,
+            "usual.scenario", "not deployed"));
+
+    private static Workbench bench;
+    private static Checks checks;
+
+    @BeforeAll
+    static void open() {
+        bench = Licence.open();
+        checks = bench.faces.desks().workbench().checks();
+    }
+
+    @AfterAll
+    static void close() {
+        bench.close();
+    }
+
+    @Test
+    void soundFilesAreNotDeployedByBeingChecked() {
+        List<Models.Version> before = bench.models().versions();
+        assertThat(checks.of(AUDITOR, SOUND).errors()).extracting(Finding::resource).doesNotContain("usual.scenario");
+        assertThat(bench.models().versions()).isEqualTo(before);
+    }
+
+    @Test
+    void allThatADeploymentIsRefusedForIsTold() {
+        ModelFiles broken = SOUND.with(Map.of(
+                "licence.bpmn", Licence.BPMN.replace("formRef=\"tax\"", "formRef=\"gone\""),
+                "quota.dmn", "<definitions/>",
+                "notes.txt", ""));
+        List<Finding> errors = checks.of(ANALYST, broken).errors();
+        assertThat(errors).extracting(Finding::code).contains("model.missing-form", "model.parse", "model.file-type");
+        assertThatThrownBy(() -> bench.models().deploy(ANALYST, "licence", broken.resources()))
+                .isInstanceOfSatisfying(
+                        ModelRefused.class, refused -> assertThat(errors).containsAll(refused.findings()));
+    }
+
+    @Test
+    void aClerkIsNotAnswered() {
+        assertThatThrownBy(() -> checks.of(AMR_LI, SOUND)).isInstanceOf(NotPermitted.class);
+    }
+}
