@@ -46,6 +46,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/notices.css")
 @StyleSheet("console/inbox.css")
 @StyleSheet("console/workshop.css")
+@StyleSheet("console/edit.css")
 @StyleSheet("console/papers.css")
 @StyleSheet("console/workbench.css")
 public class Application implements AppShellConfigurator {

@@ -5,7 +5,13 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.engine.ModelFiles;
 
-/** Edits one kind of a draft's files. It saves nothing itself: it tells what was changed. */
+/**
+ * Edits one kind of a draft's files. It saves nothing itself: it tells what was changed. It is given a box of fixed
+ * height, which scrolls.
+ *
+ * <p>A child element that holds changes back in the browser has the attribute {@code data-unsent} meanwhile, and a method
+ * {@code flush()} that sends them at once; it may return a promise.
+ */
 public abstract class FileEditor extends Div {
 
     private static final long serialVersionUID = 1;
@@ -23,6 +29,13 @@ public abstract class FileEditor extends Div {
 
     /** Selects an element, rule or field, and brings it into sight. */
     public abstract void select(String element);
+
+    /** @param then runs once the listener has been told of all that was changed so far */
+    public void flush(Runnable then) {
+        getElement()
+                .executeJs("return Promise.all([...this.children].map(child => child.flush?.())).then(() => true)")
+                .then(sent -> then.run(), failed -> then.run());
+    }
 
     /** Is called within the screen's own thread. */
     public interface Listener {

@@ -1,0 +1,166 @@
+package org.chancery.console.editor;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.server.streams.DownloadHandler;
+import com.vaadin.flow.server.streams.DownloadResponse;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.console.shell.Notice;
+import org.chancery.console.workbench.Bench;
+import org.chancery.console.workbench.OpenDraft;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
+
+/** Saves each change. What is refused stays here, with the reason, until it is saved or its author gives it up. */
+class Autosave extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient Bench bench;
+    private final transient Runnable saved;
+    private final transient Runnable givenUp;
+    private final Span state = new Span();
+    private final Span word = new Span();
+
+    private transient OpenDraft open;
+    private transient Unsaved unsaved = new Unsaved();
+
+    /** Whether the last refusal passes by itself, as a lost quorum does. */
+    private boolean passing;
+
+    private String reason = "";
+
+    /** @param givenUp is to show the draft as it was saved */
+    Autosave(Bench bench, Runnable saved, Runnable givenUp) {
+        this.bench = bench;
+        this.saved = saved;
+        this.givenUp = givenUp;
+        addClassName("edit-unsaved");
+        Span saving = new Span(getTranslation("edit.saving"));
+        saving.addClassName("saving"); // only the browser knows, so the style sheet shows it
+        word.addClassName("settled");
+        state.add(saving, word);
+        state.setId("save-state");
+        state.getElement().setAttribute("role", "status");
+        bench.live().refresh(this, () -> {
+            if (passing) {
+                attempt();
+            }
+        });
+    }
+
+    /** In a word, for the bar. */
+    Component state() {
+        return state;
+    }
+
+    /** @return whether the draft has other files than the editor was handed or has written */
+    boolean follow(OpenDraft draft) {
+        open = draft;
+        showState();
+        return unsaved.isBehind(draft.files());
+    }
+
+    /** What an editor is to show: the draft's files, and what was not saved. */
+    ModelFiles handOut() {
+        return unsaved.upon(open.files());
+    }
+
+    void save(Map<String, String> written) {
+        unsaved.write(written);
+        attempt();
+    }
+
+    void forget(String file) {
+        unsaved.forget(file);
+        showState();
+    }
+
+    /** If not, it says why. */
+    boolean mayBeLeft() {
+        if (!unsaved.texts().isEmpty()) {
+            tell("edit.unsaved.stay");
+        }
+        return unsaved.texts().isEmpty();
+    }
+
+    private void attempt() {
+        Set<String> overtaken = unsaved.overtakenIn(open.files());
+        if (overtaken.isEmpty()) {
+            write();
+        } else {
+            refused(getTranslation("edit.unsaved.overtaken", String.join(", ", overtaken)), false);
+        }
+    }
+
+    private void write() {
+        try {
+            open.save(unsaved.texts(), Set.of());
+        } catch (EngineException refusal) {
+            refused(
+                    bench.refusals().text(refusal, getLocale()),
+                    refusal instanceof EngineException.NoQuorum
+                            || refusal instanceof EngineException.NotCurrent
+                            || refusal instanceof EngineException.UnknownOutcome);
+            return;
+        }
+        unsaved.saved();
+        showState();
+        saved.run();
+    }
+
+    private void refused(String why, boolean passes) {
+        boolean known = why.equals(reason);
+        reason = why;
+        passing = passes;
+        showState();
+        if (!known) { // else it would be read aloud at each key
+            tell("edit.unsaved");
+        }
+    }
+
+    private void tell(String title) {
+        Div ways = new Div(button("save-again", "edit.unsaved.retry", this::write));
+        unsaved.texts().keySet().forEach(file -> ways.add(download(file)));
+        ways.add(button("give-up", "edit.unsaved.give-up", () -> {
+            unsaved = new Unsaved();
+            showState();
+            givenUp.run();
+        }));
+        removeAll();
+        add(new Notice(Notice.Kind.PROBLEM, getTranslation(title), reason, ways));
+    }
+
+    private void showState() {
+        String code = !unsaved.texts().isEmpty() ? "unsaved" : open.mayEdit() ? "saved" : "read-only";
+        state.getElement().setAttribute("data-state", code);
+        word.setText(getTranslation("edit.state." + code));
+        if (unsaved.texts().isEmpty()) {
+            passing = false;
+            reason = "";
+            removeAll();
+        }
+    }
+
+    private Anchor download(String file) {
+        Unsaved kept = unsaved;
+        DownloadHandler latest = DownloadHandler.fromInputStream(request -> {
+            byte[] bytes = kept.texts().getOrDefault(file, "").getBytes(StandardCharsets.UTF_8);
+            return new DownloadResponse(new ByteArrayInputStream(bytes), file, "application/octet-stream", bytes.length);
+        });
+        return new Anchor(latest, getTranslation("edit.unsaved.download", file));
+    }
+
+    private NativeButton button(String id, String key, Runnable act) {
+        NativeButton button = new NativeButton(getTranslation(key), click -> act.run());
+        button.setId(id);
+        button.addClassName("action");
+        return button;
+    }
+}
