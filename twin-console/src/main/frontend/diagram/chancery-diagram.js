@@ -18,14 +18,17 @@ const AROUND = 50;
  * The wheel scrolls the page, never the diagram; buttons zoom.
  */
 class ChanceryDiagram extends HTMLElement {
-  /** @param {{xml: string, label: string, names: object, tokens: string[], passed: string[], incidents: string[]}} what */
+  /** @param {{xml: string, label: string, names: object, tokens: string[], passed: string[], incidents: string[], marks: object[]}} what */
   async show(what) {
     const given = JSON.parse(what);
     if (this.xml !== given.xml || !this.viewer) {
-      await this.draw(given);
       this.xml = given.xml;
+      this.imported = this.draw(given);
     }
+    await this.imported;
+    if (this.xml !== given.xml || !this.viewer) return; // another was asked for meanwhile
     this.mark(given);
+    this.note(given.marks);
     this.stands = (given.tokens ?? []).filter((id) => this.isWork(id));
     this.here.hidden = this.stands.length === 0;
     this.fit();
@@ -54,6 +57,10 @@ class ChanceryDiagram extends HTMLElement {
         if (elementsById?.[id]) elementsById[id].name = name;
       }
     });
+    // notes keep their size, so the smaller the diagram is drawn, the fewer have room (figures.css)
+    this.viewer.on('canvas.viewbox.changed', ({ viewbox: { scale } }) => {
+      this.dataset.zoom = scale < 0.25 ? 'far' : scale < READABLE ? 'middle' : 'near';
+    });
     await this.viewer.importXML(given.xml);
     this.resizes?.disconnect();
     this.resizes = new ResizeObserver(() => this.fit());
@@ -80,6 +87,27 @@ class ChanceryDiagram extends HTMLElement {
       sign.className = `diagram-sign ${marker}`;
       sign.textContent = marker === 'is-stuck' ? '!' : '';
       overlays.add(id, { position: { top: -9, left: -9 }, html: sign });
+    }
+  }
+
+  /** What lies in a subprocess that is folded, or was never drawn, is told by the words beside the diagram alone. */
+  note(marks = []) {
+    const elements = this.viewer.get('elementRegistry');
+    for (const { element, tone, notes } of marks.filter((mark) => elements.get(mark.element))) {
+      this.viewer.get('canvas').addMarker(element, `tone-${tone}`);
+      this.marked.push([element, `tone-${tone}`]);
+      if (notes.length === 0) continue;
+      const html = document.createElement('div');
+      html.className = 'heat-notes';
+      for (const { tone, icon, text } of notes) {
+        const note = html.appendChild(document.createElement('span'));
+        note.className = `heat-note tone-${tone}`;
+        note.textContent = text;
+        if (icon) note.dataset.icon = icon;
+      }
+      // legible also while the whole diagram is in sight
+      const position = { top: 0, left: (elements.get(element).width ?? 0) / 2 };
+      this.viewer.get('overlays').add(element, { position, scale: { min: 0.8 }, html });
     }
   }
 

@@ -1,5 +1,7 @@
 package org.chancery.console;
 
+import com.microsoft.playwright.TimeoutError;
+import com.microsoft.playwright.options.ViewportSize;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ScreenshotAnimations;
@@ -112,10 +114,20 @@ final class Gallery {
                 }""");
     }
 
+    /** Chromium has once left a picture unanswered. It is asked again, after a change for which it has to draw. */
     private void picture(Page page, String look) {
-        page.screenshot(new Page.ScreenshotOptions()
+        Page.ScreenshotOptions options = new Page.ScreenshotOptions()
                 .setPath(folder.resolve(look + ".png"))
-                .setAnimations(ScreenshotAnimations.DISABLED));
+                .setAnimations(ScreenshotAnimations.DISABLED);
+        try {
+            page.screenshot(options);
+        } catch (TimeoutError noFrame) {
+            ViewportSize size = page.viewportSize();
+            page.bringToFront();
+            page.setViewportSize(size.width, size.height + 1);
+            page.setViewportSize(size.width, size.height);
+            page.screenshot(options);
+        }
     }
 
     /** A key that has no text is shown in its place, and begins as some key does that has one. */

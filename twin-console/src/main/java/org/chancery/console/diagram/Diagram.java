@@ -24,6 +24,15 @@ public class Diagram extends Component {
     private static final String ELEMENT = "element.";
     private static final Pattern LAID_OUT = Pattern.compile("<([\\w.-]+:)?BPMNPlane\\b");
 
+    /**
+     * @param tone the element gets the class {@code tone-TONE}
+     * @param notes what is written on it, so that no colour speaks alone
+     */
+    public record Mark(String element, String tone, List<Note> notes) {}
+
+    /** @param icon a name of icons.css; empty for none */
+    public record Note(String tone, String icon, String text) {}
+
     @Override
     protected void onAttach(AttachEvent attached) {
         BundledScripts.DIAGRAM.load(attached.getUI());
@@ -44,6 +53,15 @@ public class Diagram extends Component {
             List<String> tokens,
             List<String> passed,
             Collection<String> stuck) {
+        show(xml, label, texts, Map.of("tokens", tokens, "passed", passed, "incidents", stuck));
+    }
+
+    /** The same with marks on elements or flows, and no case. */
+    public void show(String xml, String label, Map<String, String> texts, List<Mark> marks) {
+        show(xml, label, texts, Map.of("marks", marks));
+    }
+
+    private void show(String xml, String label, Map<String, String> texts, Map<String, Object> upon) {
         if (!LAID_OUT.matcher(xml).find()) {
             sayThereIsNone();
             return;
@@ -54,19 +72,13 @@ public class Diagram extends Component {
                 names.put(key.substring(ELEMENT.length()), text);
             }
         });
-        Map<String, Object> what = Map.of(
+        Map<String, Object> what = new HashMap<>(Map.of(
                 "xml",
                 LabelRoom.widened(xml),
                 "label",
                 label,
                 "names",
                 names,
-                "tokens",
-                tokens,
-                "passed",
-                passed,
-                "incidents",
-                stuck,
                 "buttons",
                 Map.of(
                         "larger",
@@ -76,7 +88,8 @@ public class Diagram extends Component {
                         "here",
                         getTranslation("diagram.here"),
                         "whole",
-                        getTranslation("diagram.whole")));
+                        getTranslation("diagram.whole"))));
+        what.putAll(upon);
         // kept for scripts that add to the drawing once it is there
         getElement().executeJs("this.drawn = this.show($0)", JSON.writeValueAsString(what));
     }

@@ -1,5 +1,7 @@
 package org.chancery.console.figures;
 
+import org.chancery.console.diagram.Diagram.Mark;
+import org.chancery.console.diagram.Diagram.Note;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,17 +17,6 @@ enum Heat {
     NOW;
 
     private static final int SHADES = 3;
-
-    /**
-     * How one element is drawn.
-     *
-     * @param tone a tone of figures.css
-     * @param notes what is written on it, so that no colour speaks alone
-     */
-    record Mark(String element, String tone, List<Note> notes) {}
-
-    /** @param icon a name of icons.css; empty for none */
-    record Note(String tone, String icon, String text) {}
 
     static Optional<Heat> of(String code) {
         return Stream.of(values()).filter(heat -> heat.code().equals(code)).findFirst();

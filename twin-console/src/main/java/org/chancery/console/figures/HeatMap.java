@@ -1,22 +1,19 @@
 package org.chancery.console.figures;
 
-import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.diagram.Diagram;
-import org.chancery.console.figures.Heat.Note;
+import org.chancery.console.diagram.Diagram.Note;
 import org.chancery.engine.Statistics.Standing;
 import org.chancery.engine.Statistics.Step;
-import tools.jackson.databind.json.JsonMapper;
 
-/** A diagram with figures on its steps, which {@code heat.js} puts there, and what their colours and signs mean. */
+/** A diagram with figures on its steps, and what their colours and signs mean. */
 class HeatMap extends Div {
 
     private static final long serialVersionUID = 1;
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /** @param texts of the model */
     HeatMap(String xml, Map<String, String> texts, Heat heat, List<Step> steps) {
@@ -26,16 +23,7 @@ class HeatMap extends Div {
         legend(heat).forEach(note -> legend.add(drawn(note)));
         Diagram diagram = new Diagram();
         add(legend, diagram);
-        diagram.show(xml, getTranslation("figures.diagram"), texts, List.of(), List.of(), List.of());
-        diagram.getElement()
-                .executeJs(
-                        "window.chanceryHeat(this, JSON.parse($0))",
-                        JSON.writeValueAsString(heat.marks(steps, new Amounts(getLocale()))));
-    }
-
-    @Override
-    protected void onAttach(AttachEvent attached) {
-        attached.getUI().getPage().addJavaScript("context://console/heat.js");
+        diagram.show(xml, getTranslation("figures.diagram"), texts, heat.marks(steps, new Amounts(getLocale())));
     }
 
     private Stream<Note> legend(Heat heat) {

@@ -1,5 +1,6 @@
 package org.chancery.console.figures;
 
+import org.chancery.console.diagram.Diagram;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -89,7 +90,7 @@ public class HeatView extends FiguresScreen {
         }
         String definition = version.definitionId();
         Set<String> marked =
-                heat.marks(steps, amounts).stream().map(Heat.Mark::element).collect(Collectors.toSet());
+                heat.marks(steps, amounts).stream().map(Diagram.Mark::element).collect(Collectors.toSet());
         Div figures = new Div();
         if (marked.isEmpty()) {
             figures.add(empty(t(heat == Heat.NOW ? "figures.none-waits" : "figures.no-runs")));
