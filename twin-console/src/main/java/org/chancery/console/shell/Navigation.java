@@ -51,6 +51,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("incidents.title", "incidents", Group.PROCESSES, "repair", PROCESS_OPERATOR, ADMINISTRATOR),
             item("versions.title", "versions", Group.PROCESSES, "move", PROCESS_OPERATOR, ADMINISTRATOR),
             item("batches.title", "batches", Group.PROCESSES, "list", PROCESS_OPERATOR, AUDITOR, ADMINISTRATOR),
+            item("workbench.title", "workbench", Group.PROCESSES, "pencil", ANALYST, AUDITOR, ADMINISTRATOR),
             item("nav.models", "models", Group.PROCESSES, "diagram", ANALYST, ADMINISTRATOR),
             item("nav.ledger", "ledger", Group.TRUST, "ledger", Role.values()),
             item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),
@@ -67,7 +68,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
             Map.entry(CLERK, "inbox"),
             Map.entry(SUPERVISOR, "figures"),
             Map.entry(PROCESS_OPERATOR, "incidents"),
-            Map.entry(ANALYST, "models"),
+            Map.entry(ANALYST, "workbench"),
             Map.entry(DATA_OFFICER, "erasures"),
             Map.entry(AUDITOR, "audit"));
 

@@ -1,5 +1,10 @@
 package org.chancery.console.workbench;
 
+import java.util.Optional;
+import org.chancery.engine.Edition;
+import org.chancery.engine.Models;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Drafts;
 import java.util.Locale;
 import org.chancery.console.access.People;
 import org.chancery.console.shell.LiveChanges;
@@ -24,16 +29,40 @@ public record Bench(
         return engine.workbench();
     }
 
+    /** Whether to offer what changes a draft; the engine decides. */
+    public static boolean writes(Actor actor) {
+        return actor.is(Actor.Role.ANALYST) || actor.is(Actor.Role.ADMINISTRATOR);
+    }
+
+    /** Who edits a draft, or what became of it. */
+    String state(Drafts.Draft draft, Actor reader, Locale locale) {
+        if (draft.state() != Drafts.State.OPEN) {
+            return texts.getTranslation("workbench.state." + draft.state(), locale);
+        }
+        return draft.editor().equals(reader.personId())
+                ? texts.getTranslation("workbench.editor.you", locale)
+                : texts.getTranslation("workbench.editor", locale, person(draft.editor(), locale));
+    }
+
     public String person(String personId, Locale locale) {
         return people.name(personId, locale).orElseGet(() -> texts.getTranslation(people.unnamed(personId), locale));
     }
 
+    /** The newest version of a process, if there is any. */
+    Optional<Edition.Deployed> inForce(String key) {
+        return newest(key).map(version -> new Edition.Deployed(key, version.version()));
+    }
+
     /** The title of its newest version, or else its key. */
     public String service(String key, Locale locale) {
+        return newest(key)
+                .map(version -> models.of(version.definitionId(), locale).get("title"))
+                .orElse(key);
+    }
+
+    private Optional<Models.Version> newest(String key) {
         return engine.models().versions().stream()
                 .filter(version -> version.key().equals(key))
-                .findFirst()
-                .map(newest -> models.of(newest.definitionId(), locale).get("title"))
-                .orElse(key);
+                .findFirst();
     }
 }

@@ -7,7 +7,6 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
-import org.chancery.engine.Actor;
 import org.chancery.engine.Drafts;
 import org.chancery.engine.Drafts.Draft;
 
@@ -21,6 +20,8 @@ class DraftHead extends Div {
         Draft draft = open.draft();
         Anchor back = new Anchor("workbench", getTranslation("workbench.title"));
         back.addClassName("back");
+        Span state = new Span(bench.state(draft, open.actor(), getLocale()));
+        state.addClassName("draft-state");
         Paragraph facts = new Paragraph(
                 new Span(bench.service(draft.service(), getLocale())),
                 new Span(draft.base()
@@ -28,11 +29,9 @@ class DraftHead extends Div {
                         .orElseGet(() -> getTranslation("workbench.base.none"))),
                 new Span(getTranslation(
                         "workbench.revision", draft.revision(), bench.time().minute(draft.changedAt(), getLocale()))),
-                state(bench, open));
+                state);
         facts.addClassName("draft-facts");
-        Actor actor = open.actor();
-        boolean writes = actor.is(Actor.Role.ANALYST) || actor.is(Actor.Role.ADMINISTRATOR);
-        if (writes && draft.state() == Drafts.State.OPEN && !open.mayEdit()) {
+        if (Bench.writes(open.actor()) && draft.state() == Drafts.State.OPEN && !open.mayEdit()) {
             NativeButton button = new NativeButton(getTranslation("workbench.take-over"), click -> takeOver.run());
             button.addClassName("action");
             facts.add(button);
@@ -40,18 +39,6 @@ class DraftHead extends Div {
         Div name = new Div(back, new H1(draft.title()), facts);
         name.addClassName("draft-name");
         add(name, tabs(draft, shown));
-    }
-
-    private Span state(Bench bench, OpenDraft open) {
-        Draft draft = open.draft();
-        Span state = new Span(
-                open.mayEdit()
-                        ? getTranslation("workbench.editor.you")
-                        : draft.state() == Drafts.State.OPEN
-                                ? getTranslation("workbench.editor", bench.person(draft.editor(), getLocale()))
-                                : getTranslation("workbench.state." + draft.state()));
-        state.addClassName("draft-state");
-        return state;
     }
 
     private Nav tabs(Draft draft, Tab shown) {

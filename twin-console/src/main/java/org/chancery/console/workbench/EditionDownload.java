@@ -1,0 +1,77 @@
+package org.chancery.console.workbench;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.chancery.console.access.SignedIn;
+import org.chancery.engine.Edition;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** All files of a version or a revision, byte for byte, as one archive. The same edition gives the same archive. */
+@RestController
+class EditionDownload {
+
+    private static final LocalDateTime NO_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+
+    private final Engine engine;
+
+    EditionDownload(Engine engine) {
+        this.engine = engine;
+    }
+
+    static String address(Edition edition) {
+        return "exports/model.zip?edition=" + URLEncoder.encode(edition.text(), StandardCharsets.UTF_8);
+    }
+
+    @GetMapping("/exports/model.zip")
+    ResponseEntity<byte[]> archive(@RequestParam String edition) throws IOException {
+        Edition named = Edition.parse(edition).orElseThrow(() -> new EngineException.NotFound("model", edition));
+        ModelFiles files = engine.workbench().drafts().files(SignedIn.actor(), named);
+        String name =
+                switch (named) {
+                    case Edition.Deployed version -> version.service() + "-v" + version.version();
+                    case Edition.Drafted revision -> engine.workbench()
+                                    .drafts()
+                                    .draft(SignedIn.actor(), revision.draft())
+                                    .service()
+                            + "-draft-r" + revision.revision();
+                };
+        return ResponseEntity.ok()
+                .contentType(MediaType.parseMediaType("application/zip"))
+                .header(
+                        HttpHeaders.CONTENT_DISPOSITION,
+                        ContentDisposition.attachment()
+                                .filename(name + ".zip", StandardCharsets.UTF_8)
+                                .build()
+                                .toString())
+                .body(zip(files));
+    }
+
+    static byte[] zip(ModelFiles files) throws IOException {
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(archive)) {
+            for (Map.Entry<String, String> file : files.texts().entrySet()) {
+                // A deployment over REST may have named its files by any path; none may lead out of the folder.
+                ZipEntry entry = new ZipEntry(file.getKey().replaceAll("[/\\\\:]", "_"));
+                entry.setTimeLocal(NO_TIME);
+                zip.putNextEntry(entry);
+                zip.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return archive.toByteArray();
+    }
+}

@@ -1,0 +1,122 @@
+package org.chancery.console.workbench;
+
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/**
+ * A file from another tool as a draft keeps it: in UTF-8, with the extensions of Camunda 7's kin under the one namespace
+ * that the engine reads. Nothing else is touched.
+ *
+ * @param remarks what was done to it, and what its reader should know
+ */
+record ImportedFile(String text, List<Remark> remarks) {
+
+    private static final String BPMN = "http://www.omg.org/spec/BPMN/20100524/MODEL";
+    private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
+    private static final String ZEEBE = "http://camunda.org/schema/zeebe/1.0";
+
+    private static final List<Map.Entry<String, String>> KIN = List.of(
+            Map.entry("http://operaton.org/schema/1.0/bpmn", CAMUNDA),
+            Map.entry("http://activiti.org/bpmn", CAMUNDA),
+            Map.entry("http://operaton.org/schema/1.0/dmn", "http://camunda.org/schema/1.0/dmn"));
+
+    /** XML 1.0 §4.3.3. */
+    private static final Pattern DECLARED = Pattern.compile("^(<\\?xml[^>]*?encoding\\s*=\\s*[\"'])([\\w.-]+)");
+
+    private static final int LONGEST_DECLARATION = 200;
+
+    /** @param code key of its text, after {@code workbench.import.} */
+    record Remark(String code, String detail) {}
+
+    record Process(String key, boolean executable, boolean hasStartForm) {}
+
+    static ImportedFile of(String name, byte[] content) throws Imported.Unusable {
+        List<Remark> remarks = new ArrayList<>();
+        Charset charset = charset(content);
+        String text = decode(content, charset).replaceFirst("^\uFEFF", "");
+        if (!charset.equals(StandardCharsets.UTF_8)) {
+            remarks.add(new Remark("converted", charset.name()));
+            text = DECLARED.matcher(text).replaceFirst("$1UTF-8");
+        }
+        if (name.endsWith(".bpmn") || name.endsWith(".dmn")) {
+            for (Map.Entry<String, String> kin : KIN) {
+                Matcher declared = declaration(kin.getKey()).matcher(text);
+                if (declared.find()) {
+                    remarks.add(new Remark("mapped", kin.getKey()));
+                    text = declared.replaceAll("$1" + kin.getValue() + "$2");
+                }
+            }
+            if (declaration(ZEEBE).matcher(text).find()) {
+                remarks.add(new Remark("zeebe", ""));
+            }
+        }
+        return new ImportedFile(text, List.copyOf(remarks));
+    }
+
+    private static Pattern declaration(String namespace) {
+        return Pattern.compile("(\\sxmlns:[\\w.-]+\\s*=\\s*[\"'])" + Pattern.quote(namespace) + "([\"'])");
+    }
+
+    private static Charset charset(byte[] content) throws Imported.Unusable {
+        String head = new String(content, 0, Math.min(content.length, LONGEST_DECLARATION), StandardCharsets.ISO_8859_1);
+        if (head.startsWith("\u00FE\u00FF") || head.startsWith("\u00FF\u00FE")) {
+            return StandardCharsets.UTF_16;
+        }
+        Matcher declared = DECLARED.matcher(head);
+        try {
+            return declared.find() ? Charset.forName(declared.group(2)) : StandardCharsets.UTF_8;
+        } catch (IllegalArgumentException unknown) {
+            throw new Imported.Unusable("encoding");
+        }
+    }
+
+    private static String decode(byte[] content, Charset charset) throws Imported.Unusable {
+        try {
+            return charset.newDecoder().decode(ByteBuffer.wrap(content)).toString();
+        } catch (CharacterCodingException broken) {
+            throw new Imported.Unusable("encoding");
+        }
+    }
+
+    /** Those that stand before the first mistake of its XML; none if it is no BPMN. */
+    List<Process> processes() {
+        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        List<Process> found = new ArrayList<>();
+        try {
+            XMLStreamReader xml = factory.createXMLStreamReader(new StringReader(text));
+            while (xml.hasNext()) {
+                if (xml.next() == XMLStreamConstants.START_ELEMENT && BPMN.equals(xml.getNamespaceURI())) {
+                    note(xml, found);
+                }
+            }
+        } catch (XMLStreamException malformed) {
+            return found; // the checks name it
+        }
+        return found;
+    }
+
+    private static void note(XMLStreamReader at, List<Process> found) {
+        if (at.getLocalName().equals("process") && at.getAttributeValue(null, "id") != null) {
+            found.add(new Process(
+                    at.getAttributeValue(null, "id"), "true".equals(at.getAttributeValue(null, "isExecutable")), false));
+        } else if (at.getLocalName().equals("startEvent")
+                && at.getAttributeValue(CAMUNDA, "formRef") != null
+                && !found.isEmpty()) {
+            Process last = found.removeLast();
+            found.add(new Process(last.key(), last.executable(), true));
+        }
+    }
+}
