@@ -2,7 +2,6 @@ package org.chancery.engine;
 
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.model.DecisionFile;
 
 /**
  * One decision of a DMN file as people read it, whether or not the engine would take it. What the file leaves out is

@@ -1,25 +1,26 @@
-package org.chancery.engine.model;
+package org.chancery.engine;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.engine.Decision;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
 
 /** Reads the {@link Decision}s of a file, in any version of DMN. */
-public final class DecisionFile {
+final class DecisionFile {
 
     private DecisionFile() {}
 
     /** @return none if the file cannot be read, which its check tells */
-    public static List<Decision> read(String dmn) {
+    static List<Decision> read(String dmn) {
         try {
-            Element root = ModelFile.read("", dmn.getBytes(StandardCharsets.UTF_8)).root();
+            Element root = ModelXml.parse(dmn.getBytes(StandardCharsets.UTF_8));
             return children(root, "decision").stream().map(DecisionFile::decision).toList();
-        } catch (ModelFile.Unreadable unreadable) {
+        } catch (SAXException | IOException unreadable) {
             return List.of();
         }
     }
