@@ -19,7 +19,7 @@ public record Durations(List<Band> bands) {
     /** @param number grows with the durations in it */
     public record Band(int number, long count, long longestMillis) {
 
-        private Band plus(Band more) {
+        public Band plus(Band more) {
             return new Band(number, count + more.count, Math.max(longestMillis, more.longestMillis));
         }
     }

@@ -11,6 +11,7 @@ import org.chancery.engine.routing.RoutedDeadlines;
 import org.chancery.engine.routing.RoutedDuties;
 import org.chancery.engine.routing.RoutedErasures;
 import org.chancery.engine.routing.RoutedInboxes;
+import org.chancery.engine.routing.RoutedInsights;
 import org.chancery.engine.routing.RoutedLogins;
 import org.chancery.engine.routing.RoutedModels;
 import org.chancery.engine.routing.RoutedNotices;
@@ -144,7 +145,7 @@ public final class ShardedEngine implements Engine {
                 one.scenarios(),
                 one.backtests(),
                 one.enactments(),
-                one.insights());
+                new RoutedInsights(shards));
     }
 
     @Override

@@ -43,7 +43,19 @@ public interface Statistics {
         /** The median keeps it, the 90th percentile does not. */
         SOMETIMES_OVER,
         /** The median is above it. */
-        OVER
+        OVER;
+
+        /** Exact, since it is told from counts. */
+        static Standing of(Durations completed, long overTarget) {
+            if (completed.count() == 0) {
+                return UNJUDGED;
+            }
+            long within = completed.count() - overTarget;
+            if (within < completed.rank(50)) {
+                return OVER;
+            }
+            return within < completed.rank(90) ? SOMETIMES_OVER : WITHIN;
+        }
     }
 
     /**
@@ -65,16 +77,8 @@ public interface Statistics {
             long interrupted,
             Present now) {
 
-        /** Exact, since it is told from counts. */
         public Standing standing() {
-            if (target.isEmpty() || completed.count() == 0) {
-                return Standing.UNJUDGED;
-            }
-            long within = completed.count() - overTarget;
-            if (within < completed.rank(50)) {
-                return Standing.OVER;
-            }
-            return within < completed.rank(90) ? Standing.SOMETIMES_OVER : Standing.WITHIN;
+            return target.isEmpty() ? Standing.UNJUDGED : Standing.of(completed, overTarget);
         }
 
         /** With other runs of the same step. */

@@ -13,10 +13,12 @@ import org.chancery.engine.Insights;
 import org.chancery.engine.Scenarios;
 import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
+import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.draft.Analysts;
 import org.chancery.engine.draft.DraftDesk;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.insight.InsightDesk;
 import org.chancery.engine.model.CheckDesk;
 import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.model.ModelCheck;
@@ -25,7 +27,6 @@ import org.chancery.engine.shard.OwnShard;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
-import org.chancery.engine.casefile.PlainFailures;
 import org.operaton.bpm.engine.ProcessEngine;
 
 /**
@@ -78,6 +79,6 @@ record WorkbenchDesks(
     }
 
     private Insights insights() {
-        return new Insights() {}; // SKELETON
+        return new InsightDesk(shard.name(), ledger, opening, transactions, models);
     }
 }

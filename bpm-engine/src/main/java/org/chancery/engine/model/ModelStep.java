@@ -12,10 +12,10 @@ import org.w3c.dom.Element;
 /**
  * A task, subprocess or event of a process. Gateways are none: one that joins is run once for each branch.
  *
- * @param work whether it is no event
+ * @param kind the name of its element, e.g. {@code userTask}
  * @param target how long it should take at most
  */
-public record ModelStep(String id, String name, boolean work, Optional<Duration> target) {
+public record ModelStep(String id, String name, String kind, Optional<Duration> target) {
 
     /** Extension property of a step: days, hours, minutes and seconds as ISO 8601 writes them, e.g. {@code PT4H}. */
     static final String TARGET = "targetDuration";
@@ -34,12 +34,17 @@ public record ModelStep(String id, String name, boolean work, Optional<Duration>
                     .map(at -> new ModelStep(
                             at.getAttribute("id"),
                             at.getAttribute("name"),
-                            !at.getLocalName().endsWith("Event"),
+                            at.getLocalName(),
                             Bpmn.property(at, TARGET).flatMap(ModelStep::target)))
                     .toList();
         } catch (ModelFile.Unreadable e) {
             throw new EngineException.Failed("deployed model cannot be read: " + processKey, e);
         }
+    }
+
+    /** Whether it is no event. */
+    public boolean work() {
+        return !kind.endsWith("Event");
     }
 
     static boolean isOne(Element element) {

@@ -16,10 +16,10 @@ import org.chancery.engine.task.Standing;
  *
  * @param seat a supervisor's own, to whose groups and jurisdictions it is confined; empty for the whole
  */
-record Reach(Optional<Seat> seat) {
+public record Reach(Optional<Seat> seat) {
 
     /** Within a transaction. */
-    static Reach of(Actor actor) {
+    public static Reach of(Actor actor) {
         if (actor.is(Role.ANALYST) || actor.is(Role.PROCESS_OPERATOR) || actor.is(Role.AUDITOR)) {
             return new Reach(Optional.empty());
         }
@@ -30,7 +30,7 @@ record Reach(Optional<Seat> seat) {
     }
 
     /** @param groups those to which a step is offered; none if it is no department's task */
-    boolean hasStepOf(Set<String> groups) {
+    public boolean hasStepOf(Set<String> groups) {
         return seat.map(own -> !Collections.disjoint(groups, own.groups())).orElse(true);
     }
 
@@ -39,7 +39,7 @@ record Reach(Optional<Seat> seat) {
      *
      * @param values gets its parameters
      */
-    String andCases(List<Object> values) {
+    public String andCases(List<Object> values) {
         if (seat.isEmpty()) {
             return "";
         }

@@ -1,0 +1,55 @@
+package org.chancery.engine.insight;
+
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.chancery.engine.Statistics.Period;
+import org.chancery.engine.casefile.CaseLeaves;
+import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.statistics.Reach;
+
+/**
+ * The database as an index of the ledger: which cases are asked for, and in which entries they stand.
+ *
+ * @param definitions at least one
+ */
+record EndedCases(List<String> definitions, Period period, Reach reach) {
+
+    static final int PAGE = 200;
+
+    record Ended(long at, String number, String pseudonym, List<Long> entries) {}
+
+    private record Row(long at, String number, String root) {}
+
+    long count(Connection connection) {
+        List<Object> values = new ArrayList<>();
+        String sql = "select count(*)" + from(period.from().toEpochMilli(), values);
+        return Sql.ask(connection, sql, row -> row.getLong(1), values.toArray()).getFirst();
+    }
+
+    /** The page that follows the case with this end and number. */
+    List<Ended> after(Connection connection, long at, String number) {
+        List<Object> values = new ArrayList<>();
+        String sql = "select ENDED_AT_, NUMBER_, ROOT_ID_" + from(at, values)
+                + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit " + PAGE;
+        values.addAll(List.of(at, number));
+        CaseLeaves leaves = new CaseLeaves(connection);
+        return Sql.ask(
+                        connection,
+                        sql,
+                        row -> new Row(row.getLong(1), row.getString(2), row.getString(3)),
+                        values.toArray())
+                .stream()
+                .map(row -> new Ended(
+                        row.at(), row.number(), leaves.pseudonym(row.root()).orElse(""), leaves.of(row.number())))
+                .toList();
+    }
+
+    private String from(long millis, List<Object> values) {
+        values.addAll(List.of(millis, period.until()));
+        values.addAll(definitions);
+        return " from CH_CASE c where ENDED_AT_ >= ? and ENDED_AT_ < ? and DEFINITION_ID_ in ("
+                + String.join(", ", Collections.nCopies(definitions.size(), "?")) + ")" + reach.andCases(values);
+    }
+}
