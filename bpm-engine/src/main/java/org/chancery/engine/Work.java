@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import java.util.Set;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -12,6 +13,43 @@ import java.util.Optional;
 public interface Work {
 
     void run(Context context);
+
+    /** What the checks of a service may rely on. Work that does not tell it counts as doing neither. */
+    default Effects effects() {
+        return Effects.setting();
+    }
+
+    /**
+     * @param startsClock whether the case has a promised and a statutory date afterwards
+     * @param statuses of which it sets one; empty if it does not always set one
+     */
+    record Effects(boolean startsClock, Set<Cases.Status> statuses) {
+
+        public static final Effects CLOCK = new Effects(true, Set.of());
+
+        public Effects {
+            statuses = Set.copyOf(statuses);
+        }
+
+        public static Effects setting(Cases.Status... oneOf) {
+            return new Effects(false, Set.of(oneOf));
+        }
+
+        /** This work, telling that it has these effects. */
+        public Work of(Work work) {
+            return new Work() {
+                @Override
+                public void run(Context context) {
+                    work.run(context);
+                }
+
+                @Override
+                public Effects effects() {
+                    return Effects.this;
+                }
+            };
+        }
+    }
 
     /** The case as the work sees it. */
     interface Context {

@@ -1,5 +1,8 @@
 package org.chancery.engine.casework;
 
+import org.chancery.engine.model.Template;
+import org.chancery.engine.model.ProcessFile;
+import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.chancery.engine.Workbench;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,16 +97,26 @@ public final class Casework {
 
     private Map<Object, Object> works() {
         Map<Object, Object> beans = new HashMap<>(Map.of(Messaging.WORK, new SendMessage(shard, CaseListener::number)));
+        Template.WORKS.forEach(name -> beans.put(name, delegate(this::template)));
         for (ServiceBundle service : config.services()) {
             for (Map.Entry<String, Work> work : service.works().entrySet()) {
                 WorkDelegate delegate =
-                        new WorkDelegate(work.getValue(), keys, shard, config.clock(), config.counting());
+                        delegate(execution -> work.getValue());
                 if (beans.put(work.getKey(), delegate) != null) {
                     throw new IllegalArgumentException("two services offer work named '" + work.getKey() + "'");
                 }
             }
         }
         return Map.copyOf(beans);
+    }
+
+    private WorkDelegate delegate(Function<DelegateExecution, Work> work) {
+        return new WorkDelegate(work, keys, shard, config.clock(), config.counting());
+    }
+
+    private Work template(DelegateExecution at) {
+        ProcessFile process = shard.copy().models().files().process(at.getProcessDefinitionId());
+        return process.templates().get(at.getCurrentActivityId());
     }
 
     /** Confines the engine; to be added to its configuration before it is built. */

@@ -1,5 +1,6 @@
 package org.chancery.engine.casework;
 
+import java.util.function.Function;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.Optional;
@@ -23,13 +24,14 @@ final class WorkDelegate implements JavaDelegate, ExecutionListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkDelegate.class);
 
-    private final Work work;
+    private final Function<DelegateExecution, Work> work;
     private final PersonKeys keys;
     private final OwnShard shard;
     private final Clock clock;
     private final Optional<Counting> counting;
 
-    WorkDelegate(Work work, PersonKeys keys, OwnShard shard, Clock clock, Optional<Counting> counting) {
+    /** @param work finds it, where it depends on who calls */
+    WorkDelegate(Function<DelegateExecution, Work> work, PersonKeys keys, OwnShard shard, Clock clock, Optional<Counting> counting) {
         this.work = work;
         this.keys = keys;
         this.shard = shard;
@@ -41,7 +43,7 @@ final class WorkDelegate implements JavaDelegate, ExecutionListener {
     @Override
     public void execute(DelegateExecution execution) {
         try {
-            work.run(new WorkContext(execution, keys, shard, clock, counting));
+            work.apply(execution).run(new WorkContext(execution, keys, shard, clock, counting));
         } catch (EngineException.NotCurrent | EngineException.NoQuorum notNow) {
             throw isTriedAgain(notNow) ? new OptimisticLockingException(notNow.code()) : notNow;
         } catch (RuntimeException e) {

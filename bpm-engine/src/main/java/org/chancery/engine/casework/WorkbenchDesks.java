@@ -59,7 +59,7 @@ record WorkbenchDesks(
     }
 
     private Checks checks() {
-        return new CheckDesk(transactions, modelCheck, Analysts::mayRead);
+        return new CheckDesk(transactions, modelCheck, config, Analysts::mayRead);
     }
 
     private Comparisons comparisons() {

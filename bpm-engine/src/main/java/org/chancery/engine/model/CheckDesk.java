@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.EngineConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,9 +14,6 @@ import org.chancery.engine.casefile.Transactions;
 /** Asks what {@link DeploymentGuard} asks, and more. It only reads, so a standby answers too. */
 public final class CheckDesk implements Checks {
 
-    /** Errors for what is put in force through the workbench. A direct deployment is not asked for these. */
-    private static final List<Rule> OF_THE_WORKBENCH = List.of();
-
     /** What is to be looked at, and keeps nothing from being put in force. */
     private static final List<Rule> WARNINGS = List.of();
 
@@ -23,11 +21,16 @@ public final class CheckDesk implements Checks {
     private final ModelCheck check;
     private final Consumer<Actor> admission;
 
+    /** Errors for what is put in force through the workbench. A direct deployment is not asked for these. */
+    private final List<Rule> ofServices;
+
     /** @param admission throws for whoever may not ask */
-    public CheckDesk(Transactions transactions, ModelCheck check, Consumer<Actor> admission) {
+    public CheckDesk(Transactions transactions, ModelCheck check, EngineConfig config, Consumer<Actor> admission) {
         this.transactions = transactions;
         this.check = check;
         this.admission = admission;
+        // An engine without a calendar can start no clock: it runs processes, and is no public office.
+        this.ofServices = config.counting().isPresent() ? List.of(new ServiceRule(config.services())) : List.of();
     }
 
     @Override
@@ -36,7 +39,7 @@ public final class CheckDesk implements Checks {
         return transactions.run(connection -> {
             Examination examination = new Examination(check, files.resources());
             List<Finding> errors = new ArrayList<>(ofTheGuard(examination));
-            errors.addAll(examination.findings(OF_THE_WORKBENCH));
+            errors.addAll(examination.findings(ofServices));
             return new Verdict(List.copyOf(errors), examination.findings(WARNINGS));
         });
     }

@@ -41,6 +41,7 @@ public final class ModelCheck {
             new JurisdictionRule(),
             new InboxColumnRule(),
             new MessageRule(),
+            new TemplateRule(),
             new DecisionResultRule());
 
     private final Set<String> works;

@@ -31,6 +31,7 @@ import org.w3c.dom.Element;
  *     not say
  * @param jurisdiction key of the start form's field that decides in which shard a case is filed
  * @param inboxColumns keys of the fields that inboxes show beside its tasks, and filter and sort by
+ * @param templates by the ids of their tasks
  */
 public record ProcessFile(
         Optional<String> startForm,
@@ -45,7 +46,8 @@ public record ProcessFile(
         Optional<Integer> retentionDays,
         Optional<String> jurisdiction,
         List<String> inboxColumns,
-        Messaging messaging) {
+        Messaging messaging,
+        Map<String, Template> templates) {
 
     /** Extension property of an external task: names of the variables its worker may set, as in {@code publicFacts}. */
     static final String WORKER_RESULTS = "workerResults";
@@ -127,7 +129,8 @@ public record ProcessFile(
                         .filter(key -> !key.isEmpty())
                         .distinct()
                         .toList(),
-                Messaging.of(file, process));
+                Messaging.of(file, process),
+                TemplateRule.of(process));
     }
 
     /** The code of the jurisdiction for which a start form is filled in; empty text if there is none. */

@@ -41,6 +41,10 @@
  *       until the other case waits for one of that name, or ends. Where it waits, {@code messageFields} names what it takes
  *       of them; {@code sender} is the sending case's number. Whoever may enter a recipient can have any case sent to:
  *       the receiving model decides whom it believes.
+ *   <li>A service task or send task may call the work of a {@link org.chancery.engine.model.Template}, with extension
+ *       properties: {@code ${startLegalClock}} ({@code promised} and {@code statutory} in working days, {@code office}),
+ *       {@code ${issue}} ({@code register}, {@code prefix}, {@code numberIn}), {@code ${notify}} ({@code status}). An
+ *       external task of the topic {@code twin-read} has a {@code purpose}.
  *   <li>Texts: {@code <processKey>_en.properties} and {@code <processKey>_zh_CN.properties}, UTF-8, with {@code title},
  *       {@code summary}, {@code element.<id>}, {@code field.<key>}, {@code option.<key>.<value>}.
  * </ul>

@@ -1,5 +1,6 @@
 package org.chancery.processes.est;
 
+import org.chancery.engine.Work.Effects;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -34,15 +35,15 @@ public final class EstService {
         ReferenceData data = ReferenceData.demonstration();
         Map<String, Work> works = Map.of(
                 "estCheck", new CheckParticulars(clock, data),
-                "estAskSupplement", new AskSupplement(clock),
-                "estStartClock", new StartClock(),
+                "estAskSupplement", Effects.setting(Status.SUPPLEMENT_ASKED).of(new AskSupplement(clock)),
+                "estStartClock", Effects.CLOCK.of(new StartClock()),
                 "estIssue", new IssueLicence(),
                 "estPromisedMissed", context -> context.set("promisedMissed", true),
                 "estStatutoryMissed", context -> context.set("statutoryMissed", true),
-                "estPackage", new DeliverResults(),
+                "estPackage", Effects.setting(Status.GRANTED, Status.GRANTED_IN_PART).of(new DeliverResults()),
                 "estRemedied", new CloseRemedy(),
-                "estRefuse", new RefuseRegistration(),
-                "estWithdraw", EstService::withdraw);
+                "estRefuse", Effects.setting(Status.REFUSED).of(new RefuseRegistration()),
+                "estWithdraw", Effects.setting(Status.WITHDRAWN).of(EstService::withdraw));
         return new ServiceBundle(
                 KEY,
                 resources(),

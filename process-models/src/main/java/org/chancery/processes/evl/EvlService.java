@@ -1,5 +1,6 @@
 package org.chancery.processes.evl;
 
+import org.chancery.engine.Work.Effects;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,14 +25,14 @@ public final class EvlService {
     public static ServiceBundle bundle(LegalClock clock) {
         DueDates dates = new DueDates(clock);
         Map<String, Work> works = Map.of(
-                "evlStartClock", dates::start,
+                "evlStartClock", Effects.CLOCK.of(dates::start),
                 "evlContactMissed", context -> context.set("contactMissed", true),
                 "evlPromiseAnswer", DueDates::promiseAnswer,
                 "evlNoteAnswer", DueDates::noteAnswer,
                 "evlOfferAppeal", dates::offerAppeal,
                 "evlTakeAppeal", dates::takeAppeal,
                 "evlReopen", dates::reopen,
-                "evlClose", EvlService::close);
+                "evlClose", Effects.setting(Cases.Status.GRANTED, Cases.Status.REFUSED).of(EvlService::close));
         return new ServiceBundle(KEY, resources(), works);
     }
 

@@ -1,0 +1,131 @@
+package org.chancery.engine.model;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.Cases.Status;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.Limits;
+import org.chancery.engine.Limits.Days;
+import org.chancery.engine.form.FormSchema;
+import org.w3c.dom.Element;
+
+/** Reads the properties of a {@link Template}; a task that lacks one, or whoever reads the twin without a purpose, is refused. */
+final class TemplateRule implements Rule {
+
+    private static final String TWIN = "twin-read";
+    private static final Pattern CALL = Pattern.compile("[$#]\\{\\s*(\\w+)\\s*}");
+    private static final String CODE = "[A-Za-z][\\w-]{0,39}";
+    private static final String DAYS = "[1-9]\\d{0,2}";
+    private static final String STATUS =
+            Arrays.stream(Status.values()).map(Status::name).collect(Collectors.joining("|"));
+    private static final Set<String> OF_THE_CLOCK = Set.of(Limits.PROMISED_DUE, Limits.STATUTORY_DUE);
+
+    /** Its message is the property that is missing or wrong. */
+    private static final class Wrong extends Exception {
+        private static final long serialVersionUID = 1;
+
+        Wrong(String property) {
+            super(property);
+        }
+    }
+
+    @Override
+    public Stream<Finding> check(Files files) {
+        return files.processes().stream()
+                .flatMap(file -> Bpmn.all(file.root()).flatMap(at -> wrong(at).stream()
+                        .map(property -> Rule.finding(file, at, "model.template." + property, Map.of()))));
+    }
+
+    private static Optional<String> wrong(Element at) {
+        try {
+            if (Bpmn.extension(at, "topic").filter(TWIN::equals).isPresent()) {
+                property(at, "purpose", "(?s).{1,255}");
+            }
+            read(at);
+            return Optional.empty();
+        } catch (Wrong wrong) {
+            return Optional.of(wrong.getMessage());
+        }
+    }
+
+    /** By the ids of their tasks; those that are set up wrongly are left out. */
+    static Map<String, Template> of(Element process) {
+        Map<String, Template> templates = new HashMap<>();
+        for (Element at : Bpmn.all(process).toList()) {
+            try {
+                read(at).ifPresent(template -> templates.put(at.getAttribute("id"), template));
+            } catch (Wrong refused) {
+                continue; // it is a finding
+            }
+        }
+        return templates;
+    }
+
+    /** The name of the work that an element calls. */
+    static Optional<String> called(Element at) {
+        return Bpmn.extension(at, "delegateExpression")
+                .or(() -> Optional.of(at.getAttribute("delegateExpression")))
+                .map(expression -> CALL.matcher(expression.strip()))
+                .filter(Matcher::matches)
+                .map(call -> call.group(1));
+    }
+
+    private static Optional<Template> read(Element at) throws Wrong {
+        Optional<String> work = called(at).filter(Template.WORKS::contains);
+        if (work.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!Bpmn.is(at, "serviceTask") && !Bpmn.is(at, "sendTask")) {
+            throw new Wrong("place");
+        }
+        return Optional.of(
+                switch (work.get()) {
+                    case Template.Issue.WORK -> issue(at);
+                    case Template.Notify.WORK -> new Template.Notify(Status.valueOf(property(at, "status", STATUS)));
+                    default -> clock(at);
+                });
+    }
+
+    private static Template issue(Element at) throws Wrong {
+        String variable = property(at, "numberIn", "[A-Za-z]\\w{0,63}");
+        if (FormSchema.RESERVED.contains(variable) || OF_THE_CLOCK.contains(variable)) {
+            throw new Wrong("numberIn");
+        }
+        return new Template.Issue(
+                property(at, "register", CODE), property(at, "prefix", "[\\p{L}\\p{N}./-]{0,40}"), variable);
+    }
+
+    private static Template clock(Element at) throws Wrong {
+        int promised = Integer.parseInt(property(at, "promised", DAYS));
+        int statutory = Integer.parseInt(property(at, "statutory", DAYS));
+        if (promised > statutory) {
+            throw new Wrong("promised");
+        }
+        return new Template.StartClock(
+                new Limits(office(at), Days.working(promised), Days.working(statutory), 0, 1, Map.of()));
+    }
+
+    /** Where none is named, the department of the first task beside this one answers for the time. */
+    private static String office(Element at) throws Wrong {
+        return Bpmn.property(at, "office")
+                .filter(named -> !named.isEmpty())
+                .or(() -> Bpmn.all((Element) at.getParentNode())
+                        .flatMap(task -> Bpmn.extension(task, "candidateGroups").stream())
+                        .findFirst())
+                .filter(office -> office.matches(CODE))
+                .orElseThrow(() -> new Wrong("office"));
+    }
+
+    private static String property(Element at, String name, String pattern) throws Wrong {
+        return Optional.of(Bpmn.property(at, name).orElse(""))
+                .filter(value -> value.matches(pattern))
+                .orElseThrow(() -> new Wrong(name));
+    }
+}
