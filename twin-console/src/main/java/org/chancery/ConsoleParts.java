@@ -1,5 +1,7 @@
 package org.chancery;
 
+import org.chancery.console.workbench.Beginning;
+import org.chancery.processes.Starter;
 import org.chancery.console.workbench.Bench;
 import com.vaadin.flow.server.VaadinServiceInitListener;
 import java.nio.file.Path;
@@ -72,6 +74,11 @@ class ConsoleParts {
             OfficeTime time,
             LiveChanges live) {
         return new Bench(engine, texts, models, refusals, people, time, live);
+    }
+
+    @Bean
+    Beginning beginning() {
+        return Starter::files;
     }
 
     @Bean

@@ -14,7 +14,7 @@ import org.chancery.engine.ModelFiles;
 public final class Starter {
 
     /** What a key and an organisation's code look like. */
-    public static final String CODE = "[a-z][a-z0-9]{1,19}";
+    private static final String CODE = "[a-z][a-z0-9]{1,19}";
 
     private static final List<String> ENDINGS =
             List.of(".bpmn", "-start.form", "-examine.form", "_en.properties", "_zh_CN.properties");

@@ -1,5 +1,7 @@
 package org.chancery.engine.casework;
 
+import java.util.TreeMap;
+import org.chancery.engine.model.Template;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +22,7 @@ import org.operaton.bpm.engine.HistoryService;
 
 /**
  * What was entered and decided in a case, as far as a person may know it: fields of its start form, then of its task
- * forms, in form order.
+ * forms, in form order, then the numbers that templates have issued.
  */
 final class CaseFields {
 
@@ -105,6 +107,11 @@ final class CaseFields {
                 .distinct()
                 .flatMap(form -> models.files().form(definitionId, form).fields().stream())
                 .forEach(field -> fields.putIfAbsent(field.key(), field));
+        for (Template template : new TreeMap<>(process.templates()).values()) {
+            if (template instanceof Template.Issue issue) {
+                fields.putIfAbsent(issue.numberIn(), FormField.result(issue.numberIn()));
+            }
+        }
         return fields.values();
     }
 }

@@ -86,6 +86,21 @@ public record FormField(
             Optional<BigDecimal> max,
             OptionalInt decimals) {}
 
+    /** A public text that work has found, and no form takes in. */
+    public static FormField result(String key) {
+        Limits none = new Limits(
+                false,
+                Optional.empty(),
+                OptionalInt.empty(),
+                OptionalInt.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                OptionalInt.empty());
+        return new FormField(
+                key, Kind.TEXT, key, false, "", true, false, true, Optional.empty(), Set.of(), none, List.of());
+    }
+
     public FormField {
         options = Set.copyOf(options);
         items = List.copyOf(items);

@@ -67,15 +67,18 @@ final class Ways {
                 .toList();
     }
 
-    boolean isEnd(Element at) {
+    private boolean isEnd(Element at) {
         return ways(at).stream().noneMatch(Way::instead);
     }
 
-    /** Of parallel branches one is enough to settle a case; of alternatives each has to. */
+    /**
+     * Of parallel branches one is enough to settle a case; of alternatives each has to. Which branches of an inclusive
+     * gateway go together only its conditions know, so it is given the benefit of the doubt.
+     */
     private boolean leavesOpen(Element at, Set<Element> open) {
         Stream<Element> next = ways(at).stream().filter(Way::instead).map(Way::to);
-        return isEnd(at)
-                || (Bpmn.is(at, "parallelGateway") ? next.allMatch(open::contains) : next.anyMatch(open::contains));
+        boolean forks = Bpmn.is(at, "parallelGateway") || Bpmn.is(at, "inclusiveGateway");
+        return isEnd(at) || (forks ? next.allMatch(open::contains) : next.anyMatch(open::contains));
     }
 
     private List<Way> ways(Element at) {

@@ -4,22 +4,24 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Field;
-import org.chancery.processes.Starter;
 
-/** Begins a new service with the {@link Starter}. */
+/** Begins a new service with the files of a {@link Beginning}. */
 class StarterForm extends WayToBegin {
 
     private static final long serialVersionUID = 1;
+    private static final String CODE = "[a-z][a-z0-9]{1,19}";
 
     private final transient Bench bench;
+    private final transient Beginning beginning;
     private final transient Consumer<Supplier<String>> open;
     private final Field title;
     private final Field key;
     private final Field office;
 
-    StarterForm(Bench bench, Consumer<Supplier<String>> open) {
+    StarterForm(Bench bench, Beginning beginning, Consumer<Supplier<String>> open) {
         super("new");
         this.bench = bench;
+        this.beginning = beginning;
         this.open = open;
         title = line("name", "");
         key = line("key", text("key.hint"));
@@ -29,8 +31,8 @@ class StarterForm extends WayToBegin {
     @Override
     void begin() {
         if (!holds(title, "[^\\p{Cntrl}]+", "name")
-                || !holds(key, Starter.CODE, "key")
-                || !holds(office, Starter.CODE, "office")) {
+                || !holds(key, CODE, "key")
+                || !holds(office, CODE, "office")) {
             return;
         }
         if (bench.inForce(key.value()).isPresent()) {
@@ -43,6 +45,6 @@ class StarterForm extends WayToBegin {
                         SignedIn.actor(),
                         key.value(),
                         title.value(),
-                        Starter.files(key.value(), title.value(), office.value()).texts()));
+                        beginning.files(key.value(), title.value(), office.value()).texts()));
     }
 }

@@ -38,7 +38,7 @@ public class WorkbenchView extends Screen {
     private final Div said = new Div();
     private transient List<Draft> shown;
 
-    public WorkbenchView(Bench bench) {
+    public WorkbenchView(Bench bench, Beginning beginning) {
         super("workbench.title");
         this.bench = bench;
         addClassNames("wide", "workbench-list");
@@ -48,7 +48,7 @@ public class WorkbenchView extends Screen {
         if (Bench.writes(actor)) {
             Div ways = new Div(
                     new ChangeForm(bench, inForce(), this::open),
-                    new StarterForm(bench, this::open),
+                    new StarterForm(bench, beginning, this::open),
                     new ImportForm(bench, this::open));
             ways.addClassName("draft-ways");
             add(new H2(t("workbench.begin")), said, ways);
