@@ -16,6 +16,7 @@ import org.chancery.engine.Workplace;
 import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.draft.Analysts;
+import org.chancery.engine.comparison.FileChanges;
 import org.chancery.engine.draft.DraftDesk;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.insight.InsightDesk;
@@ -63,7 +64,10 @@ record WorkbenchDesks(
     }
 
     private Comparisons comparisons() {
-        return (actor, before, after) -> List.of(); // SKELETON
+        return (actor, before, after) -> {
+            Analysts.mayRead(actor);
+            return FileChanges.between(before, after);
+        };
     }
 
     private Scenarios scenarios() {

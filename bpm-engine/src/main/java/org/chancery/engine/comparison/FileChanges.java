@@ -1,0 +1,153 @@
+package org.chancery.engine.comparison;
+
+import static org.chancery.engine.comparison.Telling.BREAKS;
+import static org.chancery.engine.comparison.Telling.OUTCOMES;
+import static org.chancery.engine.comparison.Telling.cosmeticIf;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.chancery.engine.Comparisons.Change;
+import org.chancery.engine.Comparisons.Severity;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelXml;
+import org.w3c.dom.Element;
+import org.xml.sax.SAXException;
+
+/** Pairs the files of two editions, and has each pair compared in the way of its kind. */
+public final class FileChanges {
+
+    /** Of each severity; how many more there are is told. */
+    static final int MOST = 500;
+
+    private final ModelFiles before;
+    private final ModelFiles after;
+    private final Names names;
+    private final Map<Severity, List<Change>> told = new EnumMap<>(Severity.class);
+    private final Map<Severity, Integer> untold = new EnumMap<>(Severity.class);
+    private Map<String, Part> formUsers;
+
+    private FileChanges(ModelFiles before, ModelFiles after) {
+        this.before = before;
+        this.after = after;
+        this.names = new Names(before, after);
+    }
+
+    /** The gravest first; those of one severity file by file. */
+    public static List<Change> between(ModelFiles before, ModelFiles after) {
+        return new FileChanges(before, after).all();
+    }
+
+    private List<Change> all() {
+        Pairs<String> files = new Pairs<>(before.texts().keySet(), after.texts().keySet())
+                .by(name -> name)
+                .by(name -> identity(name, before), name -> identity(name, after));
+        for (String gone : files.removed()) {
+            telling(gone, gone).ofFile().tell("removed", gone.endsWith(".bpmn") ? BREAKS : ofAWhole(gone));
+        }
+        files.added().forEach(name -> telling(name, name).ofFile().tell("added", ofAWhole(name)));
+        files.each(this::compare);
+        List<Change> all = new ArrayList<>();
+        told.forEach((severity, changes) -> {
+            all.addAll(changes);
+            if (untold.containsKey(severity)) {
+                all.add(new Change("", "", severity, "change.more", Map.of("count", untold.get(severity))));
+            }
+        });
+        return List.copyOf(all);
+    }
+
+    private static Severity ofAWhole(String file) {
+        return cosmeticIf(file.endsWith(ModelFiles.SCENARIO));
+    }
+
+    /** By what a file is known under another name: the key by which it is called, else all that it says. */
+    private static Object identity(String name, ModelFiles files) {
+        String text = files.texts().get(name);
+        Optional<String> key = switch (suffix(name)) {
+            case ".bpmn", ".dmn" ->
+                xml(text).stream()
+                        .flatMap(root -> Spelling.children(root).stream())
+                        .filter(child -> List.of("process", "decision").contains(Spelling.tag(child)))
+                        .map(child -> child.getAttribute("id"))
+                        .findFirst();
+            case ".form" -> FormParts.of(text).map(FormParts::id);
+            default -> Optional.empty();
+        };
+        return List.of(suffix(name), key.orElse(text));
+    }
+
+    private void compare(String earlier, String later) {
+        Telling telling = telling(earlier, later);
+        if (!earlier.equals(later)) { // texts are found by the name of their file
+            telling.ofFile().tell("file-renamed", cosmeticIf(!later.endsWith(".properties")));
+        }
+        if (before.texts().get(earlier).equals(after.texts().get(later))) {
+            return;
+        }
+        switch (suffix(later)) {
+            case ".bpmn" ->
+                read(telling, text -> xml(text).map(ProcessParts::new), (was, is) -> new ProcessChanges(was, is, telling).tell());
+            case ".dmn" ->
+                read(telling, text -> xml(text).map(XmlParts::new), (was, is) -> new DecisionChanges(was, is, telling).tell());
+            case ".form" -> read(telling, FormParts::of, (was, is) -> new FormChanges(was, is, name(is), telling).tell());
+            case ".properties" -> read(telling, Names::read, new TextChanges(telling)::texts);
+            case ModelFiles.SCENARIO -> read(telling, Optional::of, new TextChanges(telling)::scenario);
+            default -> telling.ofFile().tell("file", OUTCOMES);
+        }
+    }
+
+    private <T> void read(Telling telling, Function<String, Optional<T>> reader, BiConsumer<T, T> comparison) {
+        Optional<T> was = reader.apply(before.texts().get(telling.earlierFile()));
+        Optional<T> is = reader.apply(after.texts().get(telling.file()));
+        if (was.isPresent() && is.isPresent()) {
+            comparison.accept(was.get(), is.get());
+        } else {
+            telling.ofFile().tell(is.isEmpty() ? "unreadable" : "was-unreadable", BREAKS);
+        }
+    }
+
+    /** People know a form by the step that shows it. */
+    private Names.Name name(FormParts form) {
+        if (formUsers == null) {
+            formUsers = new HashMap<>();
+            after.ending(".bpmn").values().stream()
+                    .flatMap(text -> xml(text).stream())
+                    .flatMap(root -> new XmlParts(root).parts.stream())
+                    .filter(step -> step.has("@camunda:formRef"))
+                    .forEach(step -> formUsers.putIfAbsent(step.get("@camunda:formRef"), step));
+        }
+        Part step = formUsers.get(form.id());
+        return step == null ? new Names.Name(form.id(), form.id()) : names.of(step);
+    }
+
+    private Telling telling(String earlier, String later) {
+        return new Telling(earlier, later, names, change -> {
+            List<Change> alike = told.computeIfAbsent(change.severity(), any -> new ArrayList<>());
+            if (alike.size() < MOST) {
+                alike.add(change);
+            } else {
+                untold.merge(change.severity(), 1, Integer::sum);
+            }
+        });
+    }
+
+    private static Optional<Element> xml(String text) {
+        try {
+            return Optional.of(ModelXml.parse(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (SAXException | IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static String suffix(String name) {
+        return name.substring(Math.max(0, name.lastIndexOf('.')));
+    }
+}

@@ -1,0 +1,224 @@
+package org.chancery.engine.comparison;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.xml.XMLConstants;
+import org.chancery.engine.ModelFiles;
+import org.w3c.dom.Element;
+import org.w3c.dom.NamedNodeMap;
+import org.w3c.dom.Node;
+import org.w3c.dom.Text;
+
+/**
+ * One spelling for all the ways in which BPMN or DMN can say the same: whatever the prefixes, the order of attributes, the
+ * indentation, the defaults that are written out and the tool that wrote it.
+ */
+final class Spelling {
+
+    private static final Pattern STANDARD = Pattern.compile("http://www\\.omg\\.org/spec/BPMN/20100524/MODEL"
+            + "|https?://www\\.omg\\.org/spec/DMN/\\d{8}/(MODEL/|dmn\\.xsd)");
+    private static final Map<String, String> PREFIXES = Map.of(
+            "http://camunda.org/schema/1.0/bpmn",
+            "camunda:",
+            "http://camunda.org/schema/1.0/dmn",
+            "camunda:",
+            "http://camunda.org/schema/modeler/1.0",
+            "modeler:",
+            "http://bpmn.io/schema/dmn/biodi/2.0",
+            "biodi:",
+            XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI,
+            "xsi:");
+    private static final Set<String> OF_THE_TOOL = Set.of(
+            "exporter",
+            "exporterVersion",
+            "xsi:schemaLocation",
+            "camunda:diagramRelationId",
+            "modeler:executionPlatform",
+            "modeler:executionPlatformVersion");
+
+    /** Of BPMN 2.0, DMN 1.3 and the engine; modelers leave them out when they save. */
+    private static final Set<String> DEFAULTS = Set.of("""
+            name= label= xsi:type=tFormalExpression cancelActivity=true isInterrupting=true isSequential=false
+            triggeredByEvent=false isForCompensation=false startQuantity=1 completionQuantity=1 instantiate=false
+            gatewayDirection=Unspecified eventGatewayType=Exclusive parallelMultiple=false processType=None
+            isClosed=false isCollection=false textFormat=text/plain behavior=All testBefore=false isUnlimited=true
+            waitForCompletion=true cancelRemainingInstances=true associationDirection=None
+            camunda:async=false camunda:asyncBefore=false camunda:asyncAfter=false camunda:exclusive=true
+            camunda:calledElementBinding=latest camunda:decisionRefBinding=latest camunda:mapDecisionResult=resultList
+            camunda:isStartableInTasklist=true hitPolicy=UNIQUE preferredOrientation=Rule-as-Row
+            definitions/expressionLanguage=http://www.w3.org/1999/XPath
+            definitions/typeLanguage=http://www.w3.org/2001/XMLSchema
+            definitions/expressionLanguage=https://www.omg.org/spec/DMN/20191111/FEEL/
+            definitions/typeLanguage=https://www.omg.org/spec/DMN/20191111/FEEL/
+            camunda:in/local=false camunda:out/local=false""".split("\\s+"));
+
+    private static final Set<String> VOID_IF_EMPTY = Set.of("text", "description", "documentation", "extensionElements");
+    private static final Set<String> UNTRIMMED = Set.of("camunda:string", "camunda:expression");
+    private static final Set<String> UNSAID = Set.of("text", "camunda:script");
+
+    private static final int LONGEST_NAMESPACE = 64;
+
+    private final Set<String> references = new HashSet<>();
+
+    /** @param content the elements of a file, without its drawing */
+    Spelling(Stream<Element> content) {
+        content.forEach(element -> {
+            written(element).forEach((name, value) -> {
+                if (!name.equals("id")) {
+                    noteReference(value);
+                }
+            });
+            noteReference(text(element));
+        });
+    }
+
+    private void noteReference(String value) {
+        references.add(value.substring(Math.max(value.lastIndexOf('#'), value.lastIndexOf(':')) + 1));
+    }
+
+    /** Without a prefix if it is the standard's. */
+    static String tag(Element element) {
+        return qualified(element.getNamespaceURI(), element.getLocalName());
+    }
+
+    private static String qualified(String namespace, String name) {
+        return namespace != null && STANDARD.matcher(namespace).matches() ? name : prefix(namespace) + name;
+    }
+
+    private static String prefix(String namespace) {
+        if (namespace == null) {
+            return "{}";
+        }
+        // a prefix of one letter may stand for a thousand, at every element
+        String spelt = namespace.length() > LONGEST_NAMESPACE ? ModelFiles.hash(namespace) : namespace;
+        return PREFIXES.getOrDefault(namespace, "{" + spelt + "}");
+    }
+
+    static boolean isStandard(Element element) {
+        return !tag(element).contains(":") && !tag(element).startsWith("{");
+    }
+
+    /** Those that say something. The standard's ids say nothing as long as nothing refers to them. */
+    SortedMap<String, String> attributes(Element element) {
+        SortedMap<String, String> attributes = written(element);
+        String tag = tag(element);
+        attributes
+                .entrySet()
+                .removeIf(one -> OF_THE_TOOL.contains(one.getKey())
+                        || DEFAULTS.contains(tag + "/" + one)
+                        || isStandard(element) && DEFAULTS.contains(one.toString()));
+        if (isStandard(element) && !references.contains(element.getAttribute("id"))) {
+            attributes.remove("id");
+        }
+        return attributes;
+    }
+
+    static SortedMap<String, String> written(Element element) {
+        SortedMap<String, String> attributes = new TreeMap<>();
+        NamedNodeMap all = element.getAttributes();
+        for (int i = 0; i < all.getLength(); i++) {
+            Node one = all.item(i);
+            String namespace = one.getNamespaceURI();
+            if (!XMLConstants.XMLNS_ATTRIBUTE_NS_URI.equals(namespace)) {
+                attributes.put((namespace == null ? "" : prefix(namespace)) + one.getLocalName(), one.getNodeValue());
+            }
+        }
+        attributes.computeIfPresent("xsi:type", (name, type) -> {
+            int colon = type.indexOf(':');
+            return qualified(
+                    element.lookupNamespaceURI(colon < 0 ? null : type.substring(0, colon)), type.substring(colon + 1));
+        });
+        return attributes;
+    }
+
+    /** Its own, without that of the elements in it. */
+    static String text(Element element) {
+        StringBuilder text = new StringBuilder();
+        for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
+            if (node instanceof Text part) {
+                text.append(part.getData());
+            }
+        }
+        return UNTRIMMED.contains(tag(element)) ? text.toString() : text.toString().trim();
+    }
+
+    static List<Element> children(Element element) {
+        List<Element> children = new ArrayList<>();
+        for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
+            if (node instanceof Element child) {
+                children.add(child);
+            }
+        }
+        return children;
+    }
+
+    /** It and all within it. */
+    static Stream<Element> all(Element element) {
+        List<Element> all = new ArrayList<>(List.of(element));
+        for (int i = 0; i < all.size(); i++) {
+            all.addAll(children(all.get(i)));
+        }
+        return all.stream();
+    }
+
+    /** The children that say something. */
+    List<Element> content(Element element) {
+        return children(element).stream()
+                .filter(child -> !VOID_IF_EMPTY.contains(tag(child))
+                        || !text(child).isEmpty()
+                        || !children(child).isEmpty()
+                        || !attributes(child).isEmpty())
+                .toList();
+    }
+
+    /** All that it says, so that no two meanings read the same. */
+    String exact(Element element) {
+        StringBuilder exact = new StringBuilder();
+        write(element, exact);
+        return exact.toString();
+    }
+
+    private void write(Element element, StringBuilder to) {
+        to.append('<').append(escaped(tag(element)));
+        attributes(element).forEach((name, value) -> to.append(" %s=\"%s\"".formatted(escaped(name), escaped(value))));
+        to.append('>').append(escaped(text(element)));
+        // modelers put children in the schema's order; among those of one name the order stays
+        content(element).stream()
+                .sorted((one, other) -> tag(element).equals("camunda:list") ? 0 : tag(one).compareTo(tag(other)))
+                .forEach(child -> write(child, to));
+        to.append("</>");
+    }
+
+    private static String escaped(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+    }
+
+    /** @param known the attribute by which it is called already */
+    String shown(Element element, String known) {
+        SortedMap<String, String> attributes = attributes(element);
+        attributes.remove(known);
+        attributes.values().removeIf(value -> value.equals("feel") || value.endsWith("/FEEL/"));
+        return Stream.of(
+                        attributes.entrySet().stream()
+                                .map(one -> one.getKey().equals("value") ? one.getValue() : plain(one.toString())),
+                        Stream.of(text(element)),
+                        content(element).stream()
+                                .map(child -> (UNSAID.contains(tag(child)) ? "" : plain(tag(child)) + " ")
+                                        + shown(child, "")))
+                .flatMap(words -> words)
+                .filter(words -> !words.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String plain(String name) {
+        return name.replaceFirst("^camunda:", "");
+    }
+}

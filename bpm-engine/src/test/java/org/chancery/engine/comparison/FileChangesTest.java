@@ -1,0 +1,90 @@
+package org.chancery.engine.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.chancery.engine.comparison.ProcessChangesTest.PROCESS;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.chancery.engine.Comparisons.Change;
+import org.chancery.engine.ModelFiles;
+import org.junit.jupiter.api.Test;
+
+class FileChangesTest {
+
+    @Test
+    void filesComeGoAndAreRenamed() {
+        assertThat(Told.between(
+                        Map.of("p.bpmn", PROCESS, "old.form", "{\"id\":\"old\"}"),
+                        Map.of("permit.bpmn", Told.edited(PROCESS, "amr", "tax"), "a.scenario", "x")))
+                .containsExactly(
+                        "BREAKS The task “Check”, department: was “amr”, is “tax”.",
+                        "CHANGES The file old.form is gone.",
+                        "COSMETIC The file a.scenario is new.",
+                        "COSMETIC The file p.bpmn is now called permit.bpmn.");
+    }
+
+    @Test
+    void whatCannotBeReadCountsAsTheWorst() {
+        String entity = "<!DOCTYPE d [<!ENTITY x SYSTEM 'file:///etc/passwd'>]><d>&x;</d>";
+        Map.of("p.bpmn", entity, "d.dmn", "<a>".repeat(200), "f.form", "[".repeat(5_000), "t.properties", "a=\\u12")
+                .forEach((file, text) -> assertThat(Told.between(Map.of(file, ""), Map.of(file, text)))
+                        .singleElement()
+                        .asString()
+                        .startsWith("BREAKS The file " + file + " differs and cannot be read"));
+    }
+
+    @Test
+    void labelsAreCosmeticAndWhatApplicantsAreToldIsNot() {
+        assertThat(Told.of("p_en.properties", "title=Permit\nstatus.REFUSED=60 days", "=Permit", " = Licence\n#", "60", "6"))
+                .containsExactly(
+                        "CHANGES The text status.REFUSED in p_en.properties: was “60 days”, is “6 days”.",
+                        "COSMETIC The text title in p_en.properties: was “Permit”, is “Licence”.");
+    }
+
+    @Test
+    void aScenarioIsToldByItsLines() {
+        assertThat(Told.of("a.scenario", "a\nb\nc\n", "b\n", "x\ny\n"))
+                .containsExactly("COSMETIC The scenario a.scenario was changed (lines gone: 1, new: 2).");
+        assertThat(Told.of("a.scenario", "a\nb\n", "\n", " \r\n\r\n")).isEmpty();
+    }
+
+    @Test
+    void aChangeKeepsItsNamesInBothLanguagesThroughJson() throws Exception {
+        ModelFiles before = ModelFiles.of(Map.of(
+                "p.bpmn", PROCESS, "p_en.properties", "element.check=Look {is}", "p_zh_CN.properties", "element.check=审核"));
+        Change change = FileChanges.between(before, before.with(Map.of("p.bpmn", Told.edited(PROCESS, "amr", "tax"))))
+                .getFirst();
+
+        ObjectMapper json = new ObjectMapper();
+        Change stored = json.readValue(json.writeValueAsString(change), Change.class);
+
+        assertThat(stored).isEqualTo(change);
+        assertThat(stored.sentence(Locale.ENGLISH)).isEqualTo("The task “Look {is}”, department: was “amr”, is “tax”.");
+        assertThat(stored.sentence(Locale.SIMPLIFIED_CHINESE)).isEqualTo("人工任务“审核”，承办部门：原为“amr”，现为“tax”。");
+    }
+
+    @Test
+    void aLongValueIsCutAroundTheDifference() {
+        String padding = "x".repeat(10_000);
+        assertThat(Told.of("t.properties", "a=" + padding + "OLD" + padding, "OLD", "NEW"))
+                .singleElement()
+                .asString()
+                .contains("xOLDx", "xNEWx")
+                .hasSizeLessThan(1_000);
+    }
+
+    @Test
+    void aFloodOfSmallChangesIsCountedAndHidesNoGraveOne() {
+        String labels = IntStream.range(0, FileChanges.MOST + 7)
+                .mapToObj(i -> "field.f" + i + "=x\n")
+                .collect(Collectors.joining());
+        List<String> told = Told.between(Map.of("t.properties", ""), Map.of("t.properties", labels + "status.X=y"));
+        assertThat(told).hasSize(FileChanges.MOST + 2);
+        assertThat(told.getFirst()).startsWith("CHANGES");
+        assertThat(told.getLast()).isEqualTo("COSMETIC Further changes of this weight are not listed: 7.");
+    }
+}

@@ -1,0 +1,70 @@
+package org.chancery.engine.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FormChangesTest {
+
+    private static final String PHONE = """
+            {"type":"textfield","id":"c1","key":"phone","label":"Phone","validate":{"maxLength":11},
+             "properties":{"privacy":"personal","subject":"agent"}}""";
+    private static final String KIND = """
+            {"type":"select","key":"kind","label":"Kind","values":[{"value":"a","label":"A"},{"value":"b","label":"B"}]}""";
+    private static final String FORM = """
+            {"id":"apply","components":[%s,%s,{"type":"group","id":"g","label":"More","components":[]},
+             {"type":"group","id":"h","label":"Hidden","conditional":{"hide":"=true"},"components":[ ]}]}""".formatted(PHONE, KIND);
+
+    private static List<String> told(String... edits) {
+        return Told.of("apply.form", FORM, edits);
+    }
+
+    @Test
+    void aChangedRuleOfAFieldIsOneNamedChange() {
+        assertThat(told(":11", ":20"))
+                .containsExactly("CHANGES The field “Phone” of the form “apply”, greatest length: was “11”, is “20”.");
+    }
+
+    @Test
+    void whoseDataItIsChangesOutcomes() {
+        assertThat(told("\"personal\",\"subject\":\"agent\"", "\"public\""))
+                .containsExactly(
+                        "CHANGES The field “Phone” of the form “apply”, personal or public: was “personal”, is “public”.",
+                        "CHANGES The field “Phone” of the form “apply”, whose personal data: was “agent”, is no longer set.");
+    }
+
+    @Test
+    void aNewFieldIsToldWithItsRules() {
+        assertThat(told(KIND, KIND + ",{\"type\":\"number\",\"key\":\"n\",\"label\":\"Staff\",\"validate\":{\"required\":true}}"))
+                .containsExactly(
+                        "CHANGES The field “Staff” of the form “apply” is new. [type: number, key: n, required: true]");
+    }
+
+    @Test
+    void optionsCountAndTheirLabelsDoNot() {
+        assertThat(told("\"value\":\"b\"", "\"value\":\"c\"", "\"A\"", "\"Ay\""))
+                .containsExactly(
+                        "CHANGES The field “Kind” of the form “apply”, option “b”: removed.",
+                        "CHANGES The field “Kind” of the form “apply”, option “c”: added.",
+                        "COSMETIC The field “Kind” of the form “apply”, label of the option “a”: was “A”, is “Ay”.");
+    }
+
+    @Test
+    void aMoveIsCosmeticUnlessTheNewPlaceHasRulesOfItsOwn() {
+        assertThat(told(PHONE + "," + KIND, KIND + "," + PHONE)).singleElement().asString().startsWith("COSMETIC");
+        assertThat(told(PHONE + ",", "", "[]", "[" + PHONE + "]"))
+                .containsExactly("COSMETIC The field “Phone” of the form “apply” was moved from “apply” into “More”.");
+        assertThat(told(PHONE + ",", "", "[ ]", "[" + PHONE + "]"))
+                .containsExactly("CHANGES The field “Phone” of the form “apply” was moved from “apply” into “Hidden”.");
+    }
+
+    @Test
+    void whatTheEditorAddsWhenItSavesIsNoChange() {
+        assertThat(told(
+                        "{\"id\":\"apply\",", "{\"id\":\"apply\",\"schemaVersion\":19,\"exporter\":{\"name\":\"form-js\"},",
+                        "\"key\":\"kind\"", "\"id\":\"Field_1\",\"layout\":{\"row\":\"Row_1\",\"columns\":null},\"key\":\"kind\"",
+                        "{\"maxLength\"", "{\"required\":false,\"maxLength\""))
+                .isEmpty();
+    }
+}
