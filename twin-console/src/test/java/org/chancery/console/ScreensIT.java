@@ -349,6 +349,9 @@ class ScreensIT {
     @ValueSource(strings = {"zh-CN", "en"})
     void anAnalyst(String language) {
         Page page = enter("analyst", language);
+        page.locator(".workbench-list .empty").waitFor();
+        gallery.look(page, "workbench-empty", language);
+        page.navigate("models");
         page.locator(".djs-element").first().waitFor();
         gallery.look(page, "models", language);
         nothingToMend();

@@ -1,0 +1,18 @@
+package org.chancery.engine.model;
+
+import java.util.Map;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+
+/** Camunda Modeler's default binds a decision to its newest version, so cases in flight would not keep their law. */
+final class LatestDecisionRule implements Rule {
+
+    @Override
+    public Stream<Finding> check(Files files) {
+        return files.processes().stream()
+                .flatMap(file -> Bpmn.all(file.root())
+                        .filter(at -> Bpmn.extension(at, "decisionRef").isPresent())
+                        .filter(at -> Bpmn.extension(at, "decisionRefBinding").orElse("latest").equals("latest"))
+                        .map(at -> Rule.finding(file, at, "model.latest-decision", Map.of())));
+    }
+}
