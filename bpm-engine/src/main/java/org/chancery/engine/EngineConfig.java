@@ -164,6 +164,9 @@ public record EngineConfig(
         /** An H2 database in files of this folder; needs no server. */
         record H2(Path folder) implements Database {}
 
+        /** An H2 database in memory, gone when it is closed; for an engine that is thrown away. */
+        record Memory() implements Database {}
+
         /**
          * A PostgreSQL database, 15 or newer, that no other node uses. The password is never written to logs or records;
          * the address is, so it holds none.

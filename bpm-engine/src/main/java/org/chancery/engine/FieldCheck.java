@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import java.time.InstantSource;
 import java.util.Optional;
 
 /** A named check of one form field, e.g. {@code citizen-id}. */
@@ -12,6 +13,11 @@ public interface FieldCheck {
      */
     default String kept(String entered) {
         return entered.strip();
+    }
+
+    /** The same check by another clock, such as a scenario's. One that asks what day it is has to answer anew. */
+    default FieldCheck by(InstantSource clock) {
+        return this;
     }
 
     /** @return the message code of what is wrong, or empty if the value is acceptable */

@@ -47,14 +47,20 @@ public final class Rounds implements AutoCloseable {
         open = false;
     }
 
-    private void round() {
-        stops.forEach(this::stop);
+    /** One round on this thread, for an engine that is driven by hand and never {@linkplain #opened() opened}. */
+    void byHand() {
+        stops.forEach(Rounds::stop);
     }
 
-    private void stop(Runnable stop) {
-        if (!open) {
-            return;
+    private void round() {
+        for (Runnable stop : stops) {
+            if (open) {
+                stop(stop);
+            }
         }
+    }
+
+    private static void stop(Runnable stop) {
         try {
             stop.run();
         } catch (EngineException e) {

@@ -24,6 +24,7 @@ import org.chancery.engine.model.CheckDesk;
 import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.model.ModelCheck;
 import org.chancery.engine.rights.CaseRights;
+import org.chancery.engine.scenario.ScenarioDesk;
 import org.chancery.engine.shard.OwnShard;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -71,7 +72,7 @@ record WorkbenchDesks(
     }
 
     private Scenarios scenarios() {
-        return (actor, files) -> new Scenarios.Report(List.of()); // SKELETON
+        return new ScenarioDesk(config, engine.getRepositoryService(), models, ThrowAwayCasework::new);
     }
 
     private Backtests backtests() {

@@ -2,7 +2,6 @@ package org.chancery.engine.gate;
 
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +11,8 @@ import org.operaton.bpm.engine.ProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.cfg.ProcessEnginePlugin;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.cfg.auth.AuthorizationCommandChecker;
-import org.operaton.bpm.engine.impl.interceptor.Command;
 import org.operaton.bpm.engine.impl.interceptor.CommandInterceptor;
 import org.operaton.bpm.engine.impl.persistence.StrongUuidGenerator;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /** How the process engine is set up on a database that passes the gate. */
 public final class EngineSettings {
@@ -80,28 +77,5 @@ public final class EngineSettings {
         engine.setEnableExceptionsAfterUnhandledBpmnError(true);
         engine.setAuthorizationEnabled(false);
         engine.setDefaultNumberOfRetries(3);
-    }
-
-    /** Sets the engine's clock from ours; with the system clock there is nothing to set. */
-    private static final class EngineClock extends CommandInterceptor {
-
-        private final Clock clock;
-        private final boolean system;
-
-        EngineClock(Clock clock) {
-            this.clock = clock;
-            this.system = clock.getClass() == Clock.systemUTC().getClass();
-            if (system) { // Operaton has one clock in a JVM, and it stands where an earlier engine has left it
-                ClockUtil.reset();
-            }
-        }
-
-        @Override
-        public <T> T execute(Command<T> command) {
-            if (!system) {
-                ClockUtil.setCurrentTime(Date.from(clock.instant()));
-            }
-            return next.execute(command);
-        }
     }
 }

@@ -92,7 +92,8 @@ public final class H2Pool extends HikariDataSource {
 
     /** An empty database in memory, gone when it is closed. */
     public static HikariDataSource scratch() {
-        return new HikariDataSource(config("jdbc:h2:mem:scratch-" + UUID.randomUUID() + ";TIME ZONE=UTC"));
+        return new HikariDataSource(config("jdbc:h2:mem:scratch-" + UUID.randomUUID()
+                + ";TIME ZONE=UTC;QUERY_CACHE_SIZE=256;DEFAULT_NULL_ORDERING=HIGH"));
     }
 
     private static Connection connect(H2Folder folder) throws SQLException {

@@ -26,6 +26,7 @@ public final class NodeDatabase {
     public static HikariDataSource open(EngineConfig.Database where) {
         return switch (where) {
             case EngineConfig.Database.H2 h2 -> H2Pool.open(h2.folder());
+            case EngineConfig.Database.Memory none -> H2Pool.scratch();
             case EngineConfig.Database.Postgres pg -> openServer(pg);
         };
     }
@@ -66,6 +67,7 @@ public final class NodeDatabase {
         } catch (SQLException e) {
             return switch (where) {
                 case EngineConfig.Database.H2 h2 -> prepareAnew(h2, preparation, e);
+                case EngineConfig.Database.Memory none -> throw new EngineException.Failed("database in memory", e);
                 case EngineConfig.Database.Postgres pg -> throw unusable(pg, e);
             };
         }

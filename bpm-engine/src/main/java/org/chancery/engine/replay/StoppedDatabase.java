@@ -31,6 +31,7 @@ final class StoppedDatabase {
     /** Its folder or address. */
     String where() {
         return switch (database) {
+            case EngineConfig.Database.Memory none -> "memory";
             case EngineConfig.Database.H2 h2 -> h2.folder().toString();
             case EngineConfig.Database.Postgres pg -> pg.url();
         };
@@ -38,6 +39,7 @@ final class StoppedDatabase {
 
     Connection open() throws SQLException {
         return switch (database) {
+            case EngineConfig.Database.Memory none -> throw new SQLException("nothing is left of it");
             case EngineConfig.Database.H2 h2 ->
                 DriverManager.getConnection(new H2Folder(h2.folder()).url() + H2_READING, "sa", "");
             case EngineConfig.Database.Postgres pg -> openPostgres(pg);

@@ -64,6 +64,7 @@ public final class TrialDatabase {
     /** A connection past every gate, as whoever has the database's password makes one. */
     public static Connection connect(EngineConfig.Database database) throws SQLException {
         return switch (database) {
+            case EngineConfig.Database.Memory none -> throw new SQLException("nobody else reaches it");
             case EngineConfig.Database.H2 h2 ->
                 DriverManager.getConnection(new H2Folder(h2.folder()).url() + ";TIME ZONE=UTC", "sa", "");
             case EngineConfig.Database.Postgres pg -> DriverManager.getConnection(pg.url(), pg.user(), pg.password());

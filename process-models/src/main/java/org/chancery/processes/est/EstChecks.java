@@ -37,6 +37,11 @@ public final class EstChecks {
         }
 
         @Override
+        public FieldCheck by(InstantSource other) {
+            return new CitizenIdCheck(other, clock);
+        }
+
+        @Override
         public Optional<String> problem(String value) {
             return code("citizen-id", CitizenId.fault(value, clock.day(now.instant())));
         }

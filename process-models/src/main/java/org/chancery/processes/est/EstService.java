@@ -13,6 +13,7 @@ import org.chancery.engine.Cases.Status;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Work;
 import org.chancery.processes.LegalCounting;
+import org.chancery.processes.ShippedScenarios;
 import org.chancery.rules.LegalClock;
 
 /** The service as the application starts it. */
@@ -27,6 +28,11 @@ public final class EstService {
                             .flatMap(branch -> Stream.of("est-" + branch.key(), "est-" + branch.key() + "-remedy")))
             .map(key -> key + ".form")
             .toList();
+
+    private static final String SCENARIOS = """
+            all-rejected bank-rejects bar-has-ended barred deadlines-missed granted licence-first minor
+            name-taken name-taken-meanwhile overruled registrar-refuses supplement-not-delivered
+            supplemented supplemented-in-vain wrong-check-digit""";
 
     private EstService() {}
 
@@ -49,7 +55,8 @@ public final class EstService {
                 resources(),
                 works,
                 Optional.of(new LegalCounting(clock)),
-                Map.of(KEY, List.of(StartClock.LIMITS, DeliverResults.REMEDY)));
+                Map.of(KEY, List.of(StartClock.LIMITS, DeliverResults.REMEDY)),
+                ShippedScenarios.of(KEY, SCENARIOS));
     }
 
     private static void withdraw(Work.Context context) {

@@ -6,11 +6,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Ratings;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Work;
+import org.chancery.processes.ShippedScenarios;
 import org.chancery.rules.LegalClock;
 
 /** The service as the application starts it. Nobody applies for it: a bad rating opens its cases. */
@@ -18,6 +20,8 @@ public final class EvlService {
 
     /** Process key. */
     public static final String KEY = Ratings.FOLLOW_UP;
+
+    private static final String SCENARIOS = "appeal-succeeds late-and-unproven malicious put-right";
 
     private EvlService() {}
 
@@ -33,7 +37,8 @@ public final class EvlService {
                 "evlTakeAppeal", dates::takeAppeal,
                 "evlReopen", dates::reopen,
                 "evlClose", Effects.setting(Cases.Status.GRANTED, Cases.Status.REFUSED).of(EvlService::close));
-        return new ServiceBundle(KEY, resources(), works);
+        return new ServiceBundle(
+                KEY, resources(), works, Optional.empty(), Map.of(), ShippedScenarios.of(KEY, SCENARIOS));
     }
 
     private static void close(Work.Context context) {

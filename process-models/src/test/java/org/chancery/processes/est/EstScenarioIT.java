@@ -6,19 +6,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.AuditReport;
+import org.chancery.engine.ServiceBundle;
 import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
-import org.chancery.processes.scenario.Play;
-import org.chancery.processes.scenario.Scenario;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,7 +27,7 @@ class EstScenarioIT {
 
     private static final String COMMITMENT = ":\"[-_0-9A-Za-z]{43}\"";
 
-    private static final Path FOLDER = Path.of("src/test/resources/scenarios/est");
+    private static final ServiceBundle EST = EstService.bundle(LegalClock.china());
 
     @TempDir
     static Path data;
@@ -42,7 +38,7 @@ class EstScenarioIT {
     static void open() {
         MovableClock clock = new MovableClock(Instant.parse("2026-11-23T00:00:00Z"));
         LegalClock legal = LegalClock.china();
-        office = new EngineOffice(data, clock, EstService.bundle(legal), EstChecks.all(clock, legal));
+        office = new EngineOffice(data, clock, EST, EstChecks.all(clock, legal));
     }
 
     @AfterAll
@@ -103,22 +99,13 @@ class EstScenarioIT {
                 .toList();
     }
 
-    static List<Path> scenarios() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDER)) {
-            return files.filter(file -> file.toString().endsWith(".txt"))
-                    .sorted()
-                    .toList();
-        }
+    static List<String> scenarios() {
+        return EngineOffice.scenarios(EST);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
-    void plays(Path file) {
-        Map<String, Object> usual = Scenario.read(FOLDER.resolve("application.values"))
-                .steps()
-                .getFirst()
-                .values();
-        office.fresh(Set.of("companyName", "address"));
-        new Play(office, usual).run(Scenario.read(file));
+    void plays(String file) {
+        office.play(EST, file);
     }
 }

@@ -33,8 +33,8 @@ import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
-import org.chancery.processes.scenario.Scenario;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -139,10 +139,7 @@ abstract class OnAClockedOffice {
     static String file(String when) {
         clock.move(at(when));
         Map<String, Object> form =
-                new HashMap<>(Scenario.read(Path.of("src/test/resources/scenarios/est/application.values"))
-                        .steps()
-                        .getFirst()
-                        .values());
+                new HashMap<>(EngineOffice.usual());
         String mark = "-" + ++filed;
         List.of("companyName", "address").forEach(field -> form.put(field, form.get(field) + mark));
         return PATIENT.on(() -> engine.cases().start(FOUNDER, EstService.KEY, form, "key" + mark));

@@ -23,7 +23,6 @@ import org.chancery.processes.est.EstChecks;
 import org.chancery.processes.est.EstService;
 import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
-import org.chancery.processes.scenario.Scenario;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,10 +64,7 @@ class ByHandIT {
     @BeforeEach
     void file() {
         office.fresh(Set.of("companyName", "address"));
-        office.file(Scenario.read(Path.of("src/test/resources/scenarios/est/application.values"))
-                .steps()
-                .getFirst()
-                .values());
+        office.file(EngineOffice.usual());
     }
 
     @Test

@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Deadlines;
@@ -24,12 +22,12 @@ import org.chancery.engine.Notices;
 import org.chancery.engine.Ratings;
 import org.chancery.engine.Ratings.Exclusion;
 import org.chancery.engine.Ratings.Grade;
+import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.scenario.Cast;
 import org.chancery.processes.est.EstChecks;
 import org.chancery.processes.est.EstService;
 import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
-import org.chancery.processes.scenario.Play;
-import org.chancery.processes.scenario.Scenario;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The scenarios of P25, each after a case of P01, through the real engine and a quorum of three voters. */
 class EvlScenarioIT {
 
-    private static final Path FOLDER = Path.of("src/test/resources/scenarios");
+    private static final ServiceBundle EVL = EvlService.bundle(LegalClock.china());
 
     @TempDir
     static Path data;
@@ -51,7 +49,7 @@ class EvlScenarioIT {
         MovableClock clock = new MovableClock(Instant.parse("2026-11-23T00:00:00Z"));
         LegalClock legal = LegalClock.china();
         office = new EngineOffice(
-                data, clock, List.of(EstService.bundle(legal), EvlService.bundle(legal)), EstChecks.all(clock, legal));
+                data, clock, List.of(EstService.bundle(legal), EVL), EstChecks.all(clock, legal));
     }
 
     @AfterAll
@@ -65,23 +63,9 @@ class EvlScenarioIT {
         }
     }
 
-    private static Map<String, Object> usual() {
-        return Scenario.read(FOLDER.resolve("est/application.values"))
-                .steps()
-                .getFirst()
-                .values();
-    }
-
-    private static void play(Path file) {
-        office.fresh(Set.of("companyName", "address"));
-        new Play(office, usual()).run(Scenario.read(file));
-    }
-
     @Test
     void thePublicCountIsWhatAStrangerCountsInTheLedger() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDER.resolve("evl"))) {
-            files.sorted().forEach(EvlScenarioIT::play);
-        }
+        EngineOffice.scenarios(EVL).forEach(file -> office.play(EVL, file));
         Ratings.Count expected = new Ratings.Count(
                 EstService.KEY,
                 Map.of(Grade.DISSATISFIED, 3L, Grade.VERY_DISSATISFIED, 1L),
@@ -92,13 +76,13 @@ class EvlScenarioIT {
         assertThat(counted(office.publicRecords())).isEqualTo(expected);
         assertThat(expected.open()).isZero();
         for (String number : followUps()) {
-            assertThatThrownBy(() -> office.engine().cases().view(EngineOffice.clerk("amr"), number))
+            assertThatThrownBy(() -> office.engine().cases().view(Cast.named("amr"), number))
                     .isInstanceOf(EngineException.NotFound.class);
         }
     }
 
     private static List<String> followUps() {
-        List<String> numbers = office.engine().cases().list(EngineOffice.clerk("hotline"), "", 0, 100).stream()
+        List<String> numbers = office.engine().cases().list(Cast.named("hotline"), "", 0, 100).stream()
                 .map(Cases.Summary::number)
                 .toList();
         assertThat(numbers).hasSize(4).allMatch(number -> number.startsWith("EVL-"));
@@ -127,9 +111,9 @@ class EvlScenarioIT {
     /** Here, since it takes a calendar, which the engine's own tests of notices have not. */
     @Test
     void theApplicantIsToldOfAPauseItsEndAndAnExtension() {
-        office.clock(Instant.parse("2026-11-23T01:00:00Z"));
         office.fresh(Set.of("companyName", "address"));
-        office.file(usual());
+        office.clock(Instant.parse("2026-11-23T01:00:00Z"));
+        office.file(EngineOffice.usual());
         String number = office.told().caseNumber();
         Deadlines deadlines = office.engine().workplace().deadlines();
         Actor head = new Actor("p-head", "amr", Set.of(Actor.Role.CLERK, Actor.Role.SUPERVISOR), Set.of("amr"));

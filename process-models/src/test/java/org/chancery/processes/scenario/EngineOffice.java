@@ -1,25 +1,24 @@
 package org.chancery.processes.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.Cases;
-import org.chancery.engine.Cases.Step;
+import org.chancery.engine.Counting;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
@@ -27,26 +26,29 @@ import org.chancery.engine.FieldCheck;
 import org.chancery.engine.Notices;
 import org.chancery.engine.Ratings;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.Tasks.Task;
-import org.chancery.engine.conformance.Conformance;
-import org.chancery.engine.conformance.LedgerJudge;
-import org.chancery.engine.gate.GateRefused;
+import org.chancery.engine.Tasks;
+import org.chancery.engine.scenario.Cast;
+import org.chancery.engine.scenario.Office;
+import org.chancery.engine.scenario.Play;
+import org.chancery.engine.scenario.PlayedCase;
+import org.chancery.engine.scenario.Premises;
+import org.chancery.engine.scenario.Scenario;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
 import org.chancery.ledger.NodeKey;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
-import org.operaton.bpm.engine.ManagementService;
-import org.operaton.bpm.engine.runtime.Job;
+import org.chancery.processes.est.EstService;
+import org.chancery.rules.LegalClock;
 
 /**
- * The office on the real engine and a real quorum of three voters. What happened is read from the ledger's trail, not
- * from the engine's tables. Several scenarios share it: {@link #fresh} keeps their cases apart.
+ * The product's runner of scenarios on a real node and a real quorum of three voters. Several scenarios share it: {@link
+ * #fresh} keeps their cases apart.
  */
-public final class EngineOffice implements Office {
+public final class EngineOffice implements AutoCloseable {
 
-    public static final Actor APPLICANT = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
+    public static final Actor APPLICANT = Cast.APPLICANT;
     private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
 
     private final Insistence patient = new Insistence(Duration.ofSeconds(60));
@@ -56,8 +58,8 @@ public final class EngineOffice implements Office {
     private final EngineNode engine;
     private Set<String> told = Set.of();
     private int scenario;
-    private List<String> numbers = new ArrayList<>();
-    private String current = "";
+    private Office office;
+    private final Optional<Counting> counting;
     private final List<Moment> moments = new ArrayList<>();
 
     /** How a case was seen when its newest record was this leaf. */
@@ -71,6 +73,7 @@ public final class EngineOffice implements Office {
     public EngineOffice(Path data, MovableClock clock, List<ServiceBundle> services, Map<String, FieldCheck> checks) {
         this.bundle = services.getFirst();
         this.clock = clock;
+        counting = bundle.counting();
         quorum = Quorum.start(QuorumConfig.singleMachine("scenarios.example/main", data));
         try {
             engine = (EngineNode) EngineNode.start(
@@ -99,59 +102,112 @@ public final class EngineOffice implements Office {
     public void fresh(Set<String> told) {
         this.told = told;
         scenario++;
-        numbers = new ArrayList<>();
+        office = new Office(new Premises(
+                engine.models(),
+                AsPeopleDo.before(Cases.class, engine.cases(), this::ofCases),
+                AsPeopleDo.before(Tasks.class, engine.tasks(), this::ofTasks),
+                engine.workplace().behind(this::insisting),
+                engine.processEngine(),
+                engine.ledger(),
+                counting,
+                clock,
+                clock::move,
+                this::remember,
+                patient::act));
     }
 
-    @Override
-    public void clock(Instant now) {
-        clock.move(now);
-        while (patient.on(() -> runFirstDue(now))) {}
+    private <T> T insisting(Class<T> face, T own) {
+        return AsPeopleDo.before(face, own, (method, arguments, call) -> patient.on(call));
     }
 
-    /** Runs the timer that fell due first; false if none has. */
-    private boolean runFirstDue(Instant now) {
-        ManagementService jobs = engine.processEngine().getManagementService();
-        Optional<Job> due = jobs.createJobQuery().timers().list().stream()
-                .filter(job -> job.getDuedate().toInstant().isBefore(now))
-                .min(Comparator.comparing(Job::getDuedate));
-        try {
-            due.ifPresent(job -> jobs.executeJob(job.getId()));
-        } catch (RuntimeException e) {
-            throw GateRefused.reason(e).map(RuntimeException.class::cast).orElse(e);
+    private Object ofCases(String method, Object[] arguments, Supplier<Object> own) {
+        if (method.equals("start")) {
+            arguments[2] = marked(arguments[2]);
         }
-        return due.isPresent();
+        Object answer = patient.on(own);
+        return answer instanceof Cases.View view ? unmarked(view) : answer;
     }
 
-    @Override
+    private Object ofTasks(String method, Object[] arguments, Supplier<Object> own) {
+        if (!method.equals("complete")) {
+            return patient.on(own);
+        }
+        Actor actor = (Actor) arguments[0];
+        String task = (String) arguments[1];
+        if (engine.tasks().open(actor, task).task().assignee().isEmpty()) {
+            patient.act(() -> engine.tasks().claim(actor, task));
+        }
+        patient.complete(engine.tasks(), actor, task, marked(arguments[2]));
+        return null;
+    }
+
+    private Cases.View unmarked(Cases.View view) {
+        Cases.Summary marked = view.summary();
+        Cases.Summary plain = new Cases.Summary(
+                marked.number(),
+                marked.service(),
+                marked.title().replaceFirst("-" + scenario + "$", ""),
+                marked.status(),
+                marked.started(),
+                marked.ended(),
+                marked.promised(),
+                marked.statutory());
+        return new Cases.View(
+                plain, view.definitionId(), view.tokens(), view.passed(), view.incidents(), view.fields());
+    }
+
+    /** The names of its scenarios. */
+    public static List<String> scenarios(ServiceBundle service) {
+        return service.scenarios().keySet().stream()
+                .filter(file -> !new Scenario(service.scenarios().get(file)).isOnlyUsual())
+                .sorted()
+                .toList();
+    }
+
+    /** The application for P01 that scenarios file as usual. */
+    public static Map<String, Object> usual() {
+        return Scenario.usualIn(EstService.bundle(LegalClock.china()).scenarios())
+                .orElseThrow()
+                .values();
+    }
+
+    public void play(ServiceBundle service, String file) {
+        fresh(Set.of("companyName", "address"));
+        Play play = new Play(office, service.name(), Scenario.usualIn(service.scenarios()));
+        assertThat(play.run(new Scenario(service.scenarios().get(file)))).as(file).isEmpty();
+    }
+
+    public void clock(Instant now) {
+        office.clock(now);
+    }
+
     public void file(Map<String, Object> form) {
-        String once = UUID.randomUUID().toString();
-        current = patient.on(() -> engine.cases().start(APPLICANT, bundle.name(), marked(form), once));
-        numbers.add(current);
-        remember();
+        office.file(bundle.name(), form);
     }
 
-    @Override
+    public void complete(String who, String step, Map<String, Object> values) {
+        office.complete(who, step, values);
+    }
+
     public void rate(Ratings.Grade grade, String comment, String phone) {
-        Ratings ratings = engine.workplace().ratings();
-        patient.act(() -> ratings.rate(APPLICANT, current, grade, comment, phone));
-        ratings.of(APPLICANT, current).orElseThrow().followUp().ifPresent(followUp -> {
-            current = followUp;
-            numbers.add(followUp);
-            remember();
-        });
+        office.rate(grade, comment, phone);
     }
 
-    @Override
-    public Optional<Ratings.Exclusion> excluded() {
-        return engine.workplace().ratings().of(APPLICANT, current).orElseThrow().excluded();
-    }
-
-    @Override
+    /** The case's newest notice. */
     public Notices.Notice told() {
-        return engine.workplace().notices().list(APPLICANT, Notices.MOST).stream()
-                .filter(notice -> notice.caseNumber().equals(current))
-                .max(Comparator.comparing(Notices.Notice::number))
-                .orElseThrow();
+        return office.current().told().orElseThrow();
+    }
+
+    public Optional<Instant> promised() {
+        return office.current().summary().promised();
+    }
+
+    public Optional<Instant> statutory() {
+        return office.current().summary().statutory();
+    }
+
+    public Optional<String> fact(String name) {
+        return office.current().fact(name);
     }
 
     /** For what no sentence of a scenario asks. */
@@ -159,9 +215,19 @@ public final class EngineOffice implements Office {
         return engine;
     }
 
+    /** Between two readings of its last leaf, since the node's own rounds may add one. */
     private void remember() {
-        long leaf = engine.cases().trail(APPLICANT, current).getLast().leaf();
-        moments.add(new Moment(current, leaf, engine.cases().view(APPLICANT, current)));
+        office.filed().map(PlayedCase::number).ifPresent(number -> {
+            Moment moment;
+            do {
+                moment = new Moment(number, lastLeaf(number), engine.cases().view(APPLICANT, number));
+            } while (moment.leaf() != lastLeaf(number));
+            moments.add(moment);
+        });
+    }
+
+    private long lastLeaf(String number) {
+        return engine.cases().trail(APPLICANT, number).getLast().leaf();
     }
 
     /** What was seen at each step, in order. */
@@ -174,150 +240,11 @@ public final class EngineOffice implements Office {
         return engine.cases().view(APPLICANT, moment.number(), moment.leaf());
     }
 
-    private Map<String, Object> marked(Map<String, Object> form) {
-        return form.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey,
-                        field -> told.contains(field.getKey()) ? field.getValue() + "-" + scenario : field.getValue()));
-    }
-
-    @Override
-    public void select(int number) {
-        current = numbers.get(number - 1);
-    }
-
-    @Override
-    public void complete(String organisation, String element, Map<String, Object> values) {
-        Actor actor = organisation.equals("public") ? APPLICANT : clerk(organisation);
-        Task task = engine.tasks().inbox(actor).stream()
-                .filter(open ->
-                        open.caseNumber().equals(current) && open.element().equals(element))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(organisation + " has no task " + element));
-        if (task.assignee().isEmpty()) {
-            patient.act(() -> engine.tasks().claim(actor, task.id()));
-        }
-        patient.complete(engine.tasks(), actor, task.id(), marked(values));
-        remember();
-    }
-
-    /** @param group an organisation's code, or one that begins with it */
-    public static Actor clerk(String group) {
-        return new Actor("p-" + group, group.split("-")[0], Set.of(Role.CLERK), Set.of(group));
-    }
-
-    @Override
-    public SortedSet<String> openTasks() {
-        return engine.processEngine().getTaskService().createTaskQuery().processInstanceId(instance()).list().stream()
-                .map(org.operaton.bpm.engine.task.Task::getTaskDefinitionKey)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private String instance() {
-        return engine.processEngine()
-                .getHistoryService()
-                .createHistoricProcessInstanceQuery()
-                .processInstanceBusinessKey(current)
-                .singleResult()
-                .getId();
-    }
-
-    private Cases.Summary summary() {
-        return engine.cases().view(AUDITOR, current).summary();
-    }
-
-    @Override
-    public Cases.Status status() {
-        return summary().status();
-    }
-
-    @Override
-    public Optional<Instant> promised() {
-        return summary().promised();
-    }
-
-    @Override
-    public String title() {
-        String title = summary().title();
-        return title.endsWith("-" + scenario) ? title.substring(0, title.lastIndexOf('-')) : title;
-    }
-
-    @Override
-    public Optional<Instant> statutory() {
-        return summary().statutory();
-    }
-
-    @Override
-    public boolean hasClock() {
-        LedgerJudge judge = (LedgerJudge) engine.judge();
-        judged(judge);
-        long last = trail().getLast().leaf();
-        String name = Conformance.casesIn(last, engine.ledger().leaf(last).publicPart())
-                .iterator()
-                .next();
-        return judge.of(name).orElseThrow().omissions().stream()
-                .noneMatch(omission -> omission.code().equals("no-clock"));
-    }
-
-    @Override
-    public Optional<String> fact(String name) {
-        return engine
-                .processEngine()
-                .getHistoryService()
-                .createHistoricVariableInstanceQuery()
-                .processInstanceId(instance())
-                .variableName(name)
-                .list()
-                .stream()
-                .map(variable -> String.valueOf(variable.getValue()))
-                .findFirst();
-    }
-
-    private List<Step> trail() {
-        return engine.cases().trail(AUDITOR, current);
-    }
-
-    @Override
-    public long passed(String element) {
-        return leaves(Set.of("completed", "passed"), element).size();
-    }
-
-    @Override
-    public boolean overlap(List<String> elements) {
-        Function<String, Long> opened =
-                element -> leaves(Set.of("started"), element).getFirst();
-        Function<String, Long> done =
-                element -> leaves(Set.of("completed"), element).getFirst();
-        long lastOpened =
-                elements.stream().map(opened).max(Comparator.naturalOrder()).orElseThrow();
-        long firstDone =
-                elements.stream().map(done).min(Comparator.naturalOrder()).orElseThrow();
-        return lastOpened < firstDone && elements.stream().map(done).distinct().count() == elements.size();
-    }
-
-    private List<Long> leaves(Set<String> transitions, String element) {
-        return trail().stream()
-                .filter(step -> transitions.contains(step.transition())
-                        && step.element().equals(element))
-                .map(Step::leaf)
-                .toList();
-    }
-
-    @Override
-    public List<String> rows(String decision) {
-        return trail().stream()
-                .filter(step -> step.transition().equals("decision"))
-                .map(step -> (Map<?, ?>) step.details().get("decision"))
-                .filter(details -> details.get("key").equals(decision))
-                .map(details -> ((List<?>) details.get("rules"))
-                        .stream().map(Object::toString).toList())
-                .toList()
-                .getLast();
-    }
-
-    @Override
-    public boolean ended() {
-        return summary().ended().isPresent();
+    private Map<String, Object> marked(Object form) {
+        Map<String, Object> marked = new HashMap<>();
+        ((Map<?, ?>) form)
+                .forEach((key, value) -> marked.put((String) key, told.contains(key) ? value + "-" + scenario : value));
+        return marked;
     }
 
     /** The public parts of all records, as a stranger reads them. */

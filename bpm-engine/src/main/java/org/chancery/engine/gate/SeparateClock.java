@@ -1,0 +1,36 @@
+package org.chancery.engine.gate;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+
+/** A clock that stands still until it is moved. An engine that runs by it leaves the time of all others alone. */
+public final class SeparateClock extends Clock {
+
+    private volatile Instant now;
+
+    public SeparateClock(Instant start) {
+        now = start;
+    }
+
+    public void move(Instant to) {
+        now = to;
+    }
+
+    @Override
+    public Instant instant() {
+        return now;
+    }
+
+    @Override
+    public ZoneId getZone() {
+        return ZoneOffset.UTC;
+    }
+
+    @Override
+    public Clock withZone(ZoneId zone) {
+        return ((InstantSource) this::instant).withZone(zone);
+    }
+}

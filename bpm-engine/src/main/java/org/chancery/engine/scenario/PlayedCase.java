@@ -1,0 +1,189 @@
+package org.chancery.engine.scenario;
+
+import java.util.Comparator;
+import java.util.Date;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.Cases;
+import org.chancery.engine.Cases.Step;
+import org.chancery.engine.Notices;
+import org.chancery.engine.Ratings;
+import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.conformance.Conformance;
+import org.chancery.engine.conformance.LedgerJudge;
+import org.chancery.ledger.Ledger;
+import org.operaton.bpm.engine.externaltask.ExternalTask;
+import org.operaton.bpm.engine.runtime.EventSubscription;
+import org.operaton.bpm.engine.task.Task;
+
+/** What can be seen of one case of a scenario. What happened is read from the ledger, not from the engine's tables. */
+public final class PlayedCase {
+
+    private final Premises premises;
+    private final String number;
+
+    PlayedCase(Premises premises, String number) {
+        this.premises = premises;
+        this.number = number;
+    }
+
+    public String number() {
+        return number;
+    }
+
+    Cases.View view() {
+        return premises.cases().view(Cast.AUDITOR, number);
+    }
+
+    public Cases.Summary summary() {
+        return view().summary();
+    }
+
+    /** A variable of the case's own process, as text. */
+    public Optional<String> fact(String name) {
+        return premises
+                .engine()
+                .getHistoryService()
+                .createHistoricVariableInstanceQuery()
+                .processInstanceId(root())
+                .variableName(name)
+                .list()
+                .stream()
+                .filter(variable -> variable.getValue() != null)
+                .map(variable -> variable.getValue() instanceof Date date
+                        ? premises.moments().write(date.toInstant())
+                        : variable.getValue().toString())
+                .findFirst();
+    }
+
+    /** The newest notice to its applicant. */
+    public Optional<Notices.Notice> told() {
+        return premises.workplace().notices().list(Cast.APPLICANT, Notices.MOST).stream()
+                .filter(notice -> notice.caseNumber().equals(number))
+                .max(Comparator.comparing(Notices.Notice::number));
+    }
+
+    Optional<Ratings.Rating> rating() {
+        return premises.workplace().ratings().of(Cast.APPLICANT, number);
+    }
+
+    List<Task> tasks() {
+        return instances()
+                .flatMap(id -> premises.engine().getTaskService().createTaskQuery().processInstanceId(id).list().stream())
+                .sorted(Comparator.comparing(Task::getTaskDefinitionKey))
+                .toList();
+    }
+
+    List<ExternalTask> work() {
+        return instances()
+                .flatMap(id -> premises
+                        .engine()
+                        .getExternalTaskService()
+                        .createExternalTaskQuery()
+                        .processInstanceId(id)
+                        .list()
+                        .stream())
+                .toList();
+    }
+
+    List<EventSubscription> awaited() {
+        return instances()
+                .flatMap(id -> premises
+                        .engine()
+                        .getRuntimeService()
+                        .createEventSubscriptionQuery()
+                        .processInstanceId(id)
+                        .eventType("message")
+                        .list()
+                        .stream())
+                .toList();
+    }
+
+    /** The steps that wait for a person or a worker, each once, sorted. */
+    List<String> open() {
+        return Stream.concat(
+                        tasks().stream().map(Task::getTaskDefinitionKey),
+                        work().stream().map(ExternalTask::getActivityId))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Its own process and all that it called, as far as they run. */
+    private Stream<String> instances() {
+        return premises.engine().getRuntimeService().createProcessInstanceQuery().rootProcessInstanceId(root()).list().stream()
+                .map(instance -> instance.getId());
+    }
+
+    private String root() {
+        return premises.transactions()
+                .run(connection -> new CaseTable(connection).byNumber(number))
+                .orElseThrow()
+                .rootId();
+    }
+
+    /** Whether any process in force has such an element. */
+    boolean knows(String element) {
+        return premises.engine().getRepositoryService().createProcessDefinitionQuery().latestVersion().list().stream()
+                .map(process -> premises.models().diagram(process.getId()))
+                .anyMatch(Pattern.compile("\\sid\\s*=\\s*[\"']" + Pattern.quote(element) + "[\"']").asPredicate());
+    }
+
+    List<Step> trail() {
+        return premises.cases().trail(Cast.AUDITOR, number);
+    }
+
+    /** The elements that it entered from this leaf on, in their order. */
+    List<String> reached(long from) {
+        return trail().stream()
+                .filter(step -> step.leaf() >= from && Set.of("started", "passed").contains(step.transition()))
+                .map(Step::element)
+                .filter(element -> !element.isEmpty() && !element.contains("#"))
+                .toList();
+    }
+
+    /** The leaves in which an element had one of these transitions. */
+    List<Long> leaves(String element, String... transitions) {
+        return trail().stream()
+                .filter(step -> step.element().equals(element) && List.of(transitions).contains(step.transition()))
+                .map(Step::leaf)
+                .toList();
+    }
+
+    /** By decision, the rows that were hit when it was last evaluated from this leaf on. */
+    Map<String, List<String>> rows(long from) {
+        Map<String, List<String>> rows = new LinkedHashMap<>();
+        for (Step step : trail()) {
+            if (step.leaf() >= from
+                    && step.details().get("decision") instanceof Map<?, ?> decision
+                    && decision.get("rules") instanceof List<?> hit) {
+                rows.put(decision.get("key").toString(), hit.stream().map(Object::toString).toList());
+            }
+        }
+        return rows;
+    }
+
+    /** Whether a clock runs for it, to whoever reads the public records. */
+    boolean hasClock() {
+        Ledger ledger = premises.ledger();
+        LedgerJudge judge = new LedgerJudge(premises.models()::byHash, premises.clock());
+        for (long leaf = 0; leaf < ledger.head().size(); leaf++) {
+            judge.judge(leaf, ledger.leaf(leaf).publicPart());
+        }
+        long first = trail().getFirst().leaf();
+        long last = trail().getLast().leaf();
+        Set<String> names = new HashSet<>(Conformance.casesIn(last, ledger.leaf(last).publicPart()));
+        names.retainAll(Conformance.casesIn(first, ledger.leaf(first).publicPart()));
+        return summary().statutory().isPresent()
+                && names.stream()
+                        .map(name -> judge.of(name).orElseThrow())
+                        .flatMap(judged -> judged.omissions().stream())
+                        .noneMatch(omission -> omission.code().equals("no-clock"));
+    }
+}

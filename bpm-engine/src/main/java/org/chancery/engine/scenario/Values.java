@@ -1,0 +1,172 @@
+package org.chancery.engine.scenario;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.form.FormField;
+
+/**
+ * The values below a sentence, read and written.
+ *
+ * <pre>
+ * registrarDecision = grant
+ * scope += software                        adds to a list of choices
+ * shareholders + name: 李明; share: 40      adds a row to a list of rows
+ * note := "two\nlines"                     exactly this JSON
+ * </pre>
+ */
+final class Values {
+
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final Pattern LINE = Pattern.compile("(\\S+) +(=|\\+=|\\+|:=)(?: +(.*))?", Pattern.DOTALL);
+    private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\uFEFF]");
+
+    /** Takes a value of the usual application away. */
+    private static final Set<String> NOTHING = Set.of("nothing", "不填");
+
+    /** What is not to be taken for anything else; may be null. */
+    private record Exact(Object value) {}
+
+    private Values() {}
+
+    static void enter(Map<String, Object> values, String line) {
+        Matcher parts = LINE.matcher(line);
+        if (!parts.matches()) {
+            throw new Unmet("scenario.value");
+        }
+        String key = parts.group(1);
+        String text = Objects.requireNonNullElse(parts.group(3), "").strip();
+        switch (parts.group(2)) {
+            case "=" -> values.put(key, text);
+            case "+=" -> list(values, key).add(text);
+            case "+" -> list(values, key).add(row(text));
+            default -> values.put(key, exact(text));
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static List<Object> list(Map<String, Object> values, String key) {
+        if (values.computeIfAbsent(key, first -> new ArrayList<>()) instanceof List<?> list) {
+            return (List<Object>) list;
+        }
+        throw new Unmet("scenario.value");
+    }
+
+    private static Map<String, Object> row(String text) {
+        Map<String, Object> row = new LinkedHashMap<>();
+        for (String cell : text.split(";")) {
+            String[] named = cell.split(":", 2);
+            if (named.length < 2) {
+                throw new Unmet("scenario.value");
+            }
+            row.put(named[0].strip(), named[1].strip());
+        }
+        return row;
+    }
+
+    private static Exact exact(String json) {
+        try {
+            return new Exact(JSON.readValue(json, Object.class));
+        } catch (JsonProcessingException e) {
+            throw new Unmet("scenario.value");
+        }
+    }
+
+    /** The usual ones, but these. */
+    static Map<String, Object> over(Map<String, Object> usual, Map<String, Object> own) {
+        Map<String, Object> values = new LinkedHashMap<>(usual);
+        values.putAll(own);
+        values.values().removeIf(NOTHING::contains);
+        return values;
+    }
+
+    /** As a form would send them: of all that is written as text, the engine takes only a tick in no other way. */
+    static Map<String, Object> forForm(List<FormField> fields, Map<?, ?> values) {
+        Map<String, Object> sent = new LinkedHashMap<>();
+        values.forEach((key, value) -> sent.put(key.toString(), value instanceof Exact exact ? exact.value() : value));
+        for (FormField field : fields) {
+            Object value = values.get(field.key());
+            if (field.kind() == FormField.Kind.BOOLEAN && guessed(value) instanceof Boolean ticked) {
+                sent.put(field.key(), ticked);
+            } else if (field.kind() == FormField.Kind.LIST && value instanceof List<?> rows) {
+                sent.put(
+                        field.key(),
+                        rows.stream()
+                                .map(row -> row instanceof Map<?, ?> cells ? forForm(field.items(), cells) : row)
+                                .toList());
+            }
+        }
+        return sent;
+    }
+
+    /** Where no form tells the types: what looks like a number or a truth value is one. */
+    static Map<String, Object> asVariables(Map<String, Object> values) {
+        Map<String, Object> variables = new LinkedHashMap<>(values);
+        variables.replaceAll((key, value) -> guessed(value));
+        return variables;
+    }
+
+    private static Object guessed(Object value) {
+        return switch (value) {
+            case Exact exact -> exact.value();
+            case String text when text.matches("true|false") -> Boolean.valueOf(text);
+            case String text when text.matches("-?(0|[1-9]\\d{0,14})") -> Long.valueOf(text);
+            case String text when text.matches("-?(0|[1-9]\\d{0,14})\\.\\d{1,15}") -> Double.valueOf(text);
+            case null, default -> value;
+        };
+    }
+
+    /** The lines that give a form this value again. */
+    static Stream<String> lines(String key, Object value) {
+        if (isPlain(value) && !NOTHING.contains(value)) {
+            return Stream.of(key + " = " + value);
+        }
+        List<?> list = value instanceof List<?> entries ? entries : List.of();
+        if (!list.isEmpty() && list.stream().allMatch(entry -> entry instanceof String && isPlain(entry))) {
+            return list.stream().map(entry -> key + " += " + entry);
+        }
+        if (!list.isEmpty() && list.stream().allMatch(entry -> !cells(entry).isEmpty())) {
+            return list.stream().map(entry -> key + " + " + cells(entry));
+        }
+        return Stream.of(key + " := " + JSON.valueToTree(value));
+    }
+
+    /** Empty if it cannot be written as a row. */
+    private static String cells(Object entry) {
+        List<String> cells = new ArrayList<>();
+        for (Map.Entry<?, ?> cell : (entry instanceof Map<?, ?> row ? row : Map.of()).entrySet()) {
+            if (isEmpty(cell.getValue())) {
+                continue;
+            }
+            if (!isPlain(cell.getValue())
+                    || cell.getValue().toString().contains(";")
+                    || !cell.getKey().toString().matches("[\\p{L}\\p{N}_.-]+")) {
+                return "";
+            }
+            cells.add(cell.getKey() + ": " + cell.getValue());
+        }
+        return String.join("; ", cells);
+    }
+
+    static boolean isEmpty(Object value) {
+        return value == null || value.equals("") || value.equals(List.of());
+    }
+
+    private static boolean isPlain(Object value) {
+        return value instanceof Number
+                || value instanceof Boolean
+                || value instanceof String text
+                        && !text.isEmpty()
+                        && text.equals(text.strip())
+                        && !UNSAFE.matcher(text).find();
+    }
+}

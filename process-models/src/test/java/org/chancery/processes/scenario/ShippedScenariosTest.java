@@ -1,0 +1,89 @@
+package org.chancery.processes.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineNode;
+import org.chancery.engine.InMemoryLedger;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.Scenarios;
+import org.chancery.engine.Scenarios.Part;
+import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.trial.KeysInMemory;
+import org.chancery.processes.est.EstChecks;
+import org.chancery.processes.est.EstService;
+import org.chancery.processes.evl.EvlService;
+import org.chancery.rules.LegalClock;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The scenarios that come with the services, by the very call that the analyst's screen makes. */
+class ShippedScenariosTest {
+
+    private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
+    private static final LegalClock LEGAL = LegalClock.china();
+    private static final ServiceBundle EST = EstService.bundle(LEGAL);
+    private static final ServiceBundle EVL = EvlService.bundle(LEGAL);
+
+    private static Engine engine;
+
+    /** Long after the days on which they play: whom a scenario calls unborn is born by then. */
+    @BeforeAll
+    static void open() {
+        Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
+        EngineConfig config = new EngineConfig(
+                "engine-1",
+                new EngineConfig.Database.Memory(),
+                clock,
+                List.of(EVL, EST),
+                EstChecks.all(clock, LEGAL),
+                false);
+        engine = EngineNode.start(config, new InMemoryLedger(), new KeysInMemory());
+    }
+
+    @AfterAll
+    static void close() {
+        engine.close();
+    }
+
+    @Test
+    void thoseOfP01HoldAndTakeEveryWay() throws IOException {
+        Scenarios.Report report = run(EST);
+        assertThat(report.reached().in("est.bpmn").ids())
+                .containsExactlyElementsOf(report.whole().in("est.bpmn").ids());
+        assertThat(report.reached().parts())
+                .contains(new Part("est-completeness.dmn", Part.Kind.RULE, "name-taken-first"))
+                .doesNotContain(new Part("est-invoice-quota.dmn", Part.Kind.RULE, "general-high"));
+    }
+
+    @Test
+    void thoseOfP25HoldBesideP01InForce() throws IOException {
+        assertThat(run(EVL).reached().parts()).extracting(Part::file).containsOnly("evl.bpmn", "evl-screening.dmn");
+    }
+
+    private static Scenarios.Report run(ServiceBundle service) throws IOException {
+        try (Stream<Path> folder =
+                Files.list(Path.of("src/main/resources/org/chancery/processes", service.name(), "scenarios"))) {
+            assertThat(folder.map(file -> file.getFileName().toString()))
+                    .as("each file is shipped")
+                    .isSubsetOf(service.scenarios().keySet());
+        }
+        ModelFiles files = ModelFiles.read(service.resources()).with(service.scenarios());
+        Scenarios.Report report = engine.workbench().scenarios().run(ANALYST, files);
+        assertThat(report.results())
+                .hasSize(service.scenarios().size() - 1)
+                .allSatisfy(result -> assertThat(result.failure()).as(result.file()).isEmpty());
+        return report;
+    }
+}
