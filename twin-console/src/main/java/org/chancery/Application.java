@@ -39,6 +39,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/access.css")
 @StyleSheet("console/figures.css")
 @StyleSheet("console/decisions.css")
+@StyleSheet("console/changes.css")
 @StyleSheet("console/case.css")
 @StyleSheet("console/duties.css")
 @StyleSheet("console/clock.css")

@@ -35,6 +35,11 @@ public interface Comparisons {
      */
     record Change(String file, String element, Severity severity, String code, Map<String, Object> details) {
 
+        /** For how many it stands: one, unless it says how many more there are. */
+        public int count() {
+            return code.equals("change.more") ? ((Number) details.get("count")).intValue() : 1;
+        }
+
         /** Plain text, in English or else in Chinese. */
         public String sentence(Locale locale) {
             return new ChangeWords(this, locale).sentence();

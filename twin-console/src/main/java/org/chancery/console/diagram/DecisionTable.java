@@ -107,7 +107,7 @@ public class DecisionTable extends Div {
                     Element head = cell(row, "th", heads.size()).setAttribute("scope", "col");
                     child(head, "small", getTranslation(input ? "decision-table.when" : "decision-table.then"));
                     child(head, "span", column.title(texts)).setAttribute("title", column.expression());
-                    heads.add(head);
+                    heads.add(head.setAttribute("data-column", column.id()));
                 });
         child(row, "th", getTranslation("decision-table.words")).setAttribute("scope", "col");
     }

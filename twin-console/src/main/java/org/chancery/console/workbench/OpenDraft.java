@@ -55,7 +55,12 @@ public final class OpenDraft {
 
     /** The service's own texts in this language; none if that file is missing or cannot be read. */
     public Map<String, String> texts(Locale locale) {
-        String file = draft.service() + (locale.getLanguage().equals("en") ? "_en" : "_zh_CN") + ".properties";
+        return texts(files, draft.service(), locale);
+    }
+
+    /** The same of any edition. */
+    public static Map<String, String> texts(ModelFiles files, String service, Locale locale) {
+        String file = service + (locale.getLanguage().equals("en") ? "_en" : "_zh_CN") + ".properties";
         Properties texts = new Properties();
         try {
             texts.load(new StringReader(files.texts().getOrDefault(file, "")));

@@ -1,0 +1,35 @@
+package org.chancery.console.changes;
+
+import java.util.Locale;
+import org.chancery.console.diagram.DecisionTable.Tone;
+import org.chancery.engine.Comparisons.Change;
+
+/** What became of something between the two editions. */
+enum Mark {
+    ADDED(Tone.GOOD),
+    REMOVED(Tone.BAD),
+    CHANGED(Tone.WARNING);
+
+    final Tone tone;
+
+    Mark(Tone tone) {
+        this.tone = tone;
+    }
+
+    static Mark of(Change change) {
+        return switch (change.code()) {
+            case "change.added", "change.put-in" -> ADDED;
+            case "change.removed", "change.taken-out" -> REMOVED;
+            default -> CHANGED;
+        };
+    }
+
+    String code() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Of its word in the message bundle. */
+    String key() {
+        return "changes.mark." + code();
+    }
+}

@@ -1,0 +1,2 @@
+/** What differs between two editions of a service: in words, and side by side. */
+package org.chancery.console.changes;
