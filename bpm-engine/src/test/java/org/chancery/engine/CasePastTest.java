@@ -63,8 +63,10 @@ class CasePastTest {
                 <intermediateCatchEvent id="word"><messageEventDefinition messageRef="m"/></intermediateCatchEvent>
                 <intermediateCatchEvent id="time">
                   <timerEventDefinition><timeDuration>P9D</timeDuration></timerEventDefinition></intermediateCatchEvent>
-                <sequenceFlow id="h3" sourceRef="word" targetRef="join"/>
-                <sequenceFlow id="h4" sourceRef="time" targetRef="join"/>
+                <sequenceFlow id="h3" sourceRef="word" targetRef="one"/>
+                <sequenceFlow id="h4" sourceRef="time" targetRef="one"/>
+                <exclusiveGateway id="one"/>
+                <sequenceFlow id="h5" sourceRef="one" targetRef="join"/>
                 <userTask id="later" camunda:asyncBefore="true" camunda:candidateGroups="amr" camunda:formRef="note" camunda:formRefBinding="deployment"/>
                 <sequenceFlow id="f9" sourceRef="later" targetRef="join"/>
                 <parallelGateway id="join"/>

@@ -74,6 +74,9 @@ public final class DutyOffice implements AutoCloseable {
                 <sequenceFlow id="g5" sourceRef="outside" targetRef="fileOutside"/>
                 <userTask id="fileInside" AMR/>
                 <userTask id="fileOutside" AMR/>
+                <sequenceFlow id="g6" sourceRef="fileInside" targetRef="filed"/>
+                <sequenceFlow id="g7" sourceRef="fileOutside" targetRef="filed"/>
+                <endEvent id="filed"/>
               </process>
               <process id="claim" isExecutable="true">
                 <startEvent id="claimed" APPLY/>
@@ -88,6 +91,8 @@ public final class DutyOffice implements AutoCloseable {
                 <sendTask id="tell" camunda:delegateExpression="${tell}">[defectsNotice=mend]</sendTask>
                 <sequenceFlow id="h6" sourceRef="tell" targetRef="mend"/>
                 <userTask id="mend" camunda:assignee="${applicant}" DECIDE/>
+                <sequenceFlow id="h7" sourceRef="mend" targetRef="mended"/>
+                <endEvent id="mended"/>
               </process>
             </definitions>""";
 
@@ -109,6 +114,8 @@ public final class DutyOffice implements AutoCloseable {
                 <userTask id="sign" AMR>[separateFrom=vetting/trace]</userTask>
                 <sequenceFlow id="f5" sourceRef="sign" targetRef="hand"/>
                 <userTask id="hand" AMR/>
+                <sequenceFlow id="f6" sourceRef="hand" targetRef="handed"/>
+                <endEvent id="handed"/>
               </process>
             </definitions>""";
 
@@ -124,6 +131,8 @@ public final class DutyOffice implements AutoCloseable {
                 <serviceTask id="trace" camunda:type="external" camunda:topic="amr-trace"><extensionElements>
                   <camunda:errorEventDefinition id="failed" errorRef="doubtError" expression="${true}"/>
                 </extensionElements></serviceTask>
+                <sequenceFlow id="g3" sourceRef="trace" targetRef="vetted"/>
+                <endEvent id="vetted"/>
               </process>
             </definitions>""";
 

@@ -45,6 +45,9 @@ class DutiesIT {
                 <sequenceFlow id="f2" sourceRef="fork" targetRef="inside"/>
                 <sequenceFlow id="f3" sourceRef="fork" targetRef="outside"/>
                 %s%s
+                <sequenceFlow id="f4" sourceRef="inside" targetRef="done"/>
+                <sequenceFlow id="f5" sourceRef="outside" targetRef="done"/>
+                <endEvent id="done"/>
               </process>
               <bpmndi:BPMNDiagram id="diagram"><bpmndi:BPMNPlane id="plane" bpmnElement="survey">
                 <bpmndi:BPMNShape id="s1" bpmnElement="inside"><dc:Bounds x="0" y="0" width="100" height="80"/>

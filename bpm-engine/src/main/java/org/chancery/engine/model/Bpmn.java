@@ -9,20 +9,20 @@ import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /** Names and walks that every rule over model files needs. */
-final class Bpmn {
+public final class Bpmn {
 
-    static final String MODEL = "http://www.omg.org/spec/BPMN/20100524/MODEL";
+    public static final String MODEL = "http://www.omg.org/spec/BPMN/20100524/MODEL";
 
     /** The one namespace that models take extensions from; {@link NamespaceRule} refuses the others. */
     static final String EXTENSIONS = "http://camunda.org/schema/1.0/bpmn";
 
     private Bpmn() {}
 
-    static Stream<Element> all(Element root) {
+    public static Stream<Element> all(Element root) {
         return Stream.concat(Stream.of(root), children(root).flatMap(Bpmn::all));
     }
 
-    static Stream<Element> children(Element parent) {
+    public static Stream<Element> children(Element parent) {
         NodeList nodes = parent.getChildNodes();
         return IntStream.range(0, nodes.getLength())
                 .mapToObj(nodes::item)
@@ -30,20 +30,20 @@ final class Bpmn {
                 .map(Element.class::cast);
     }
 
-    static Stream<Node> attributes(Element element) {
+    public static Stream<Node> attributes(Element element) {
         NamedNodeMap attributes = element.getAttributes();
         return IntStream.range(0, attributes.getLength()).mapToObj(attributes::item);
     }
 
-    static boolean is(Element element, String localName) {
+    public static boolean is(Element element, String localName) {
         return localName.equals(element.getLocalName()) && MODEL.equals(element.getNamespaceURI());
     }
 
-    static boolean isExtension(Element element, String localName) {
+    public static boolean isExtension(Element element, String localName) {
         return localName.equals(element.getLocalName()) && EXTENSIONS.equals(element.getNamespaceURI());
     }
 
-    static Optional<String> extension(Element element, String name) {
+    public static Optional<String> extension(Element element, String name) {
         return element.hasAttributeNS(EXTENSIONS, name)
                 ? Optional.of(element.getAttributeNS(EXTENSIONS, name))
                 : Optional.empty();

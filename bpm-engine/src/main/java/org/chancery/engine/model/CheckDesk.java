@@ -40,7 +40,9 @@ public final class CheckDesk implements Checks {
             Examination examination = new Examination(check, files.resources());
             List<Finding> errors = new ArrayList<>(ofTheGuard(examination));
             errors.addAll(examination.findings(ofServices));
-            return new Verdict(List.copyOf(errors), examination.findings(WARNINGS));
+            List<Finding> warnings = new ArrayList<>(examination.warnings());
+            warnings.addAll(examination.findings(WARNINGS));
+            return new Verdict(List.copyOf(errors), List.copyOf(warnings));
         });
     }
 

@@ -2,15 +2,18 @@ package org.chancery.engine.model;
 
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.gate.VersionInForce;
+import org.chancery.engine.model.standard.Lint;
 import org.operaton.bpm.dmn.engine.DmnEngineException;
 import org.operaton.bpm.engine.ParseException;
 import org.operaton.bpm.engine.Problem;
@@ -35,11 +38,15 @@ final class Examination {
     private final Map<String, byte[]> resources;
     private final List<Finding> unread = new ArrayList<>();
     private final Files files;
+    private final List<Lint> lints;
 
     /** @param resources file name to content */
     Examination(ModelCheck check, Map<String, byte[]> resources) {
         this.resources = new TreeMap<>(resources);
         this.files = check.read(resources, Examination::inForce, unread);
+        this.lints = files.processes().stream()
+                .map(file -> new Lint(file.name(), file.root()))
+                .toList();
     }
 
     /** @throws EngineException.NotPermitted if not all nodes could run these models yet */
@@ -49,12 +56,24 @@ final class Examination {
         if (findings.stream().noneMatch(found -> found.element().isEmpty())) { // each file could be read
             findings.addAll(acrossProcesses(resources));
         }
+        // The engine's parser would trip over the same, at other elements and in its own words.
+        Set<String> invalid = new HashSet<>();
+        lints.stream().flatMap(lint -> lint.errors().stream()).forEach(found -> {
+            findings.add(found);
+            invalid.add(found.resource());
+        });
         resources.entrySet().stream()
+                .filter(file -> !invalid.contains(file.getKey()))
                 .filter(file -> findings.stream().noneMatch(found -> isUnreadable(found, file.getKey())))
                 .flatMap(file -> parsed(file.getKey(), file.getValue()))
                 .filter(problem -> findings.stream().noneMatch(found -> sameElement(found, problem)))
                 .forEach(findings::add);
         return findings;
+    }
+
+    /** Of the standard's rules. */
+    List<Finding> warnings() {
+        return lints.stream().flatMap(lint -> lint.warnings().stream()).toList();
     }
 
     /** What these rules find in the files that could be read. */
@@ -106,10 +125,12 @@ final class Examination {
     /** What the engine's own parser says, and what it made of the model, without deploying anything. */
     private static Stream<Finding> parse(String name, byte[] content) {
         ProcessEngineConfigurationImpl engine = Context.getProcessEngineConfiguration();
+        DeploymentEntity deployment = new DeploymentEntity();
+        deployment.setNew(true); // of an old one, the parser runs processes that do not say whether they are executable
         try {
             BpmnParse parse = new BpmnParser(engine.getExpressionManager(), engine.getBpmnParseFactory())
                     .createParse()
-                    .deployment(new DeploymentEntity())
+                    .deployment(deployment)
                     .sourceInputStream(new ByteArrayInputStream(content))
                     .name(name);
             parse.execute();

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.model.standard.Lint;
 import org.w3c.dom.Element;
 
 /**
@@ -19,7 +20,11 @@ final class ReferenceRule implements Rule {
     @Override
     public Stream<Finding> check(Files files) {
         Set<String> decisions = ids(files.decisions().stream(), "decision");
-        Set<String> processes = ids(files.processes().stream(), "process");
+        Set<String> processes = files.processes().stream()
+                .flatMap(file -> Bpmn.children(file.root()))
+                .filter(at -> Bpmn.is(at, "process") && Lint.isExecutable(at))
+                .map(at -> at.getAttribute("id"))
+                .collect(Collectors.toSet());
         return Stream.concat(
                 missing(files, decisions, processes),
                 files.processes().stream().flatMap(file -> Bpmn.all(file.root()).flatMap(at -> formKeys(file, at))));
@@ -43,7 +48,7 @@ final class ReferenceRule implements Rule {
                                                 files.forms().keySet()),
                                         missing(file, at, "decision", Bpmn.extension(at, "decisionRef"), decisions),
                                         called(at)
-                                                .filter(key -> !files.known().test(key))
+                                                .filter(key -> isBoundHere(at) || !files.known().test(key))
                                                 .flatMap(key ->
                                                         missing(file, at, "process", Optional.of(key), processes)))
                                 .flatMap(Optional::stream)));
@@ -51,6 +56,11 @@ final class ReferenceRule implements Rule {
 
     private static Optional<String> called(Element at) {
         return Bpmn.is(at, "callActivity") ? Optional.of(at.getAttribute("calledElement")) : Optional.empty();
+    }
+
+    /** Then the engine looks in this deployment only. */
+    private static boolean isBoundHere(Element call) {
+        return Bpmn.extension(call, "calledElementBinding").orElse("").equals("deployment");
     }
 
     private static Optional<Finding> missing(

@@ -26,7 +26,8 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 class BrokenDeploymentTest {
 
     private static final String PROCESS = "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL'"
-            + " targetNamespace='t'><process id='new' isExecutable='true'><startEvent id='s'/></process></definitions>";
+            + " targetNamespace='t'><process id='new' isExecutable='true'><startEvent id='s'/>"
+            + "<sequenceFlow id='f' sourceRef='s' targetRef='e'/><endEvent id='e'/></process></definitions>";
 
     private Workbench bench;
 

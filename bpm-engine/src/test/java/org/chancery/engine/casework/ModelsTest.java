@@ -107,7 +107,7 @@ class ModelsTest {
                         ModelRefused.class,
                         refused -> assertThat(refused.findings())
                                 .extracting(ModelRefused.Finding::code, ModelRefused.Finding::element)
-                                .contains(tuple("model.script", "t"), tuple("model.parse", "g")));
+                                .contains(tuple("model.script", "t"), tuple("bpmn.flow-loose", "g")));
         assertThatThrownBy(() -> Acting.as(
                         ADMIN,
                         () -> bench.engine
@@ -139,7 +139,8 @@ class ModelsTest {
                         + "<sequenceFlow id='f' sourceRef='s' targetRef='thrown'/>"
                         + "<intermediateThrowEvent id='thrown'><messageEventDefinition id='m' camunda:type='shell'>"
                         + "<extensionElements><camunda:field name='command' stringValue='sh'/></extensionElements>"
-                        + "</messageEventDefinition></intermediateThrowEvent></process></definitions>");
+                        + "</messageEventDefinition></intermediateThrowEvent>"
+                        + "<sequenceFlow id='g' sourceRef='thrown' targetRef='e'/><endEvent id='e'/></process></definitions>");
         assertThatThrownBy(() -> bench.models().deploy(ANALYST, "shell", hostile))
                 .isInstanceOfSatisfying(
                         ModelRefused.class,
@@ -157,7 +158,8 @@ class ModelsTest {
                         + " xmlns:camunda='http://camunda.org/schema/1.0/bpmn'>"
                         + "<process id='mail' isExecutable='true'><startEvent id='s'/>"
                         + "<sequenceFlow id='f' sourceRef='s' targetRef='send'/>"
-                        + "<sendTask id='send' camunda:type='mail'/></process></definitions>");
+                        + "<sendTask id='send' camunda:type='mail'/>"
+                        + "<sequenceFlow id='g' sourceRef='send' targetRef='e'/><endEvent id='e'/></process></definitions>");
         assertThatThrownBy(() -> bench.models().deploy(ANALYST, "mail", hostile))
                 .isInstanceOfSatisfying(
                         ModelRefused.class,

@@ -24,6 +24,8 @@ class SealedElsewhereTest {
                 <startEvent id="s" %s/>
                 <sequenceFlow id="f" sourceRef="s" targetRef="x"/>
                 %s
+                <sequenceFlow id="g" sourceRef="x" targetRef="e"/>
+                <endEvent id="e"/>
               </process>
             </definitions>""";
 

@@ -87,6 +87,7 @@ class SideBySideTest {
                     <startEvent id="begun" camunda:formRef="ask" camunda:formRefBinding="deployment"/>
                     <sequenceFlow id="in" sourceRef="begun" targetRef="fork"/>
                     <parallelGateway id="fork"/>
+                    <sequenceFlow id="past" sourceRef="fork" targetRef="join"/>
                     %s
                     <parallelGateway id="join"/>
                     <sequenceFlow id="out" sourceRef="join" targetRef="done"/>

@@ -1,0 +1,66 @@
+package org.chancery.engine.model.standard;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.model.Bpmn;
+import org.w3c.dom.Element;
+
+/** §10.3: an activity says what is done, in a way that the engine knows. */
+final class Activities {
+
+    private static final List<String> WORK = List.of("delegateExpression", "expression", "type", "class", "decisionRef");
+    private static final Set<String> WORKING = Set.of("serviceTask", "sendTask", "businessRuleTask");
+
+    private Activities() {}
+
+    static void check(Scope scope, Faults faults) {
+        for (Node node : scope.nodes()) {
+            if (WORKING.contains(node.kind()) && !namesWork(node.element())) {
+                faults.add(node, "unrunnable.no-work");
+            } else if (node.is("task") || node.is("manualTask")) {
+                faults.add(node, "advice.passed-through");
+            } else if (node.is("adHocSubProcess")) {
+                faults.add(node, "unrunnable.ad-hoc");
+            } else if (node.is("callActivity")) {
+                called(node, faults);
+            }
+            if (node.says("instantiate")) { // §10.3.3, §10.6.6
+                faults.add(node, node.incoming().isEmpty() ? "unrunnable.instantiate" : "bpmn.instantiate");
+            }
+            Stream.of("startQuantity", "completionQuantity")
+                    .map(node::attribute)
+                    .filter(quantity -> !quantity.isEmpty() && !quantity.equals("1"))
+                    .forEach(quantity -> faults.add(
+                            node, quantity.matches("0+|-\\d+") ? "bpmn.quantity" : "unrunnable.quantity"));
+            Stream.concat(node.children("dataInputAssociation"), node.children("dataOutputAssociation"))
+                    .forEach(association -> data(association, faults));
+        }
+    }
+
+    /** Whether a task, or the definition of a message that is thrown, names anything to be done. */
+    static boolean namesWork(Element at) {
+        return WORK.stream().anyMatch(name -> Bpmn.extension(at, name).filter(value -> !value.isBlank()).isPresent())
+                || Bpmn.all(at).anyMatch(part -> Bpmn.isExtension(part, "connector")); // refused as such
+    }
+
+    /** §10.5.2: a process that is called begins at a start event without a trigger. */
+    private static void called(Node call, Faults faults) {
+        call.scope()
+                .file()
+                .scope(call.attribute("calledElement"))
+                .filter(process -> process.holder().isEmpty() && !process.beginsUnasked())
+                .ifPresent(process -> faults.add(call, "bpmn.called-start"));
+    }
+
+    /** §10.4.1: the engine moves no data along an association. One that only shows a document does no harm. */
+    private static void data(Element association, Faults faults) {
+        List<String> parts = Bpmn.children(association).map(Element::getLocalName).toList();
+        if (parts.contains("transformation") || parts.contains("assignment")) {
+            faults.add(association, "unrunnable.data-mapping");
+        } else if (Collections.frequency(parts, "sourceRef") > 1) {
+            faults.add(association, "bpmn.data-sources");
+        }
+    }
+}

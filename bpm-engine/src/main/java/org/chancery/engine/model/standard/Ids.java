@@ -1,0 +1,25 @@
+package org.chancery.engine.model.standard;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.chancery.engine.model.Bpmn;
+import org.w3c.dom.Element;
+
+/** §8.3.1: an id names one element. Records name a step by its id, so each step has one. */
+final class Ids {
+
+    private Ids() {}
+
+    static void check(Definitions file, Faults faults) {
+        Set<String> seen = new HashSet<>();
+        for (Element at : file.elements()) {
+            String id = at.getAttribute("id");
+            if (!id.isEmpty() && !seen.add(id)) {
+                faults.add(at, "bpmn.duplicate-id", id);
+            }
+            if (id.isBlank() && (Node.isFlowNode(at) || Bpmn.is(at, "process"))) {
+                faults.add(at, "unrunnable.no-id", at.getLocalName());
+            }
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package org.chancery.engine.model.standard;
+
+import java.util.Optional;
+import org.chancery.engine.model.Bpmn;
+import org.w3c.dom.Element;
+
+/** §7.6.2, §9.4: a message goes from one pool to another, from what can send it to what can receive it. */
+final class MessageFlows {
+
+    private MessageFlows() {}
+
+    static void check(Definitions file, Faults faults) {
+        for (Element flow : file.elements()) {
+            if (Bpmn.is(flow, "messageFlow")) {
+                check(file, flow, faults);
+            }
+        }
+    }
+
+    private static void check(Definitions file, Element flow, Faults faults) {
+        Optional<Element> source = file.find(flow.getAttribute("sourceRef"));
+        Optional<Element> target = file.find(flow.getAttribute("targetRef"));
+        if (source.filter(at -> !fits(file, at, true)).isPresent()) {
+            faults.add(flow, "bpmn.message-source");
+        }
+        if (target.filter(at -> !fits(file, at, false)).isPresent()) {
+            faults.add(flow, "bpmn.message-target");
+        }
+        Optional<Element> from = source.flatMap(at -> pool(file, at));
+        if (from.isPresent() && from.equals(target.flatMap(at -> pool(file, at)))) {
+            faults.add(flow, "bpmn.message-in-pool");
+        }
+    }
+
+    private static boolean fits(Definitions file, Element end, boolean sending) {
+        return Bpmn.is(end, "participant")
+                || Bpmn.is(end, "choreographyTask")
+                || file.node(end.getAttribute("id"))
+                        .filter(node -> node.isActivity() || node.has("message") && node.isThrowing() == sending)
+                        .isPresent();
+    }
+
+    /** A pool is told by its process, and one without a process by itself. */
+    private static Optional<Element> pool(Definitions file, Element end) {
+        return Bpmn.is(end, "participant")
+                ? file.find(end.getAttribute("processRef")).or(() -> Optional.of(end))
+                : Definitions.processOf(end);
+    }
+}

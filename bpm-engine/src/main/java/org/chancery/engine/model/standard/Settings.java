@@ -1,0 +1,71 @@
+package org.chancery.engine.model.standard;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.model.Bpmn;
+import org.w3c.dom.Element;
+
+/** What Operaton asks of its own extensions, and where it reads the standard's attributes amiss. */
+final class Settings {
+
+    /** XML Schema writes true also as 1, which the engine takes for false. */
+    private static final List<String> BOOLEANS =
+            List.of("cancelActivity", "isInterrupting", "triggeredByEvent", "isForCompensation", "isSequential");
+
+    private static final Set<String> FORM_BINDINGS = Set.of("deployment", "latest", "version");
+
+    private Settings() {}
+
+    static void check(Scope scope, Faults faults) {
+        for (Node node : scope.nodes()) {
+            Stream.of(Stream.of(node.element()), node.definitions().stream(), node.children("multiInstanceLoopCharacteristics"))
+                    .flatMap(parts -> parts)
+                    .forEach(part -> check(part, faults));
+            bindings(node.element(), faults);
+            parameters(node, faults);
+        }
+    }
+
+    private static void check(Element at, Faults faults) {
+        BOOLEANS.stream()
+                .filter(name -> at.getAttribute(name).strip().equals("1"))
+                .forEach(name -> faults.add(at, "unrunnable.boolean", name));
+        if (setting(at, "type").equals("external") && setting(at, "topic").isBlank()) {
+            faults.add(at, "unrunnable.no-topic");
+        }
+        if (!setting(at, "delegateExpression").isEmpty() && !setting(at, "resultVariable").isEmpty()) {
+            faults.add(at, "unrunnable.no-result");
+        }
+    }
+
+    private static void bindings(Element at, Faults faults) {
+        if (!setting(at, "formRef").isEmpty() && !FORM_BINDINGS.contains(setting(at, "formRefBinding"))) {
+            faults.add(at, "unrunnable.form-binding");
+        }
+        if (Stream.of("formRef", "decisionRef", "calledElement")
+                .anyMatch(name -> setting(at, name + "Binding").startsWith("version"))) {
+            faults.add(at, "advice.pinned");
+        }
+    }
+
+    private static void parameters(Node node, Faults faults) {
+        List<Element> mappings = node.children("extensionElements")
+                .flatMap(Bpmn::children)
+                .filter(at -> Bpmn.isExtension(at, "inputOutput"))
+                .toList();
+        boolean outputs =
+                mappings.stream().flatMap(Bpmn::children).anyMatch(at -> Bpmn.isExtension(at, "outputParameter"));
+        boolean takesNone =
+                node.isGateway() || node.is("startEvent") || node.is("boundaryEvent") || node.isEventSubProcess();
+        boolean givesNone = node.is("endEvent")
+                || node.children("multiInstanceLoopCharacteristics").findAny().isPresent();
+        if (!mappings.isEmpty() && takesNone || outputs && givesNone) {
+            faults.add(node, "unrunnable.parameters");
+        }
+    }
+
+    private static String setting(Element at, String name) {
+        return Bpmn.extension(at, name).orElse("");
+    }
+}

@@ -1,0 +1,74 @@
+package org.chancery.engine.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.model.standard.Lint;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * {@code ./chancery bench lint DIR}: the rules of BPMN over other people's models, which are not part of this project. It
+ * prints how many files each rule refuses, and writes each finding to {@code target/lint.txt}, for a person to judge. ADR
+ * 0040 says where to get the sets, and what was found in them.
+ */
+@EnabledIfSystemProperty(named = "chancery.models", matches = ".+")
+class PublicModelsIT {
+
+    private final Map<String, Integer> byVerdict = new TreeMap<>();
+    private final Map<String, Integer> byCode = new TreeMap<>();
+    private final List<String> lines = new ArrayList<>();
+
+    @Test
+    void eachModelGetsAVerdict() throws IOException {
+        Path folder = Path.of(System.getProperty("chancery.models"));
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(PublicModelsIT::isModel).sorted().toList()) {
+                String name = folder.relativize(file).toString();
+                String set = folder.relativize(file).getName(0).toString();
+                byVerdict.merge((name.equals(set) ? "" : set + ": ") + verdict(name, Files.readAllBytes(file)), 1, Integer::sum);
+            }
+        }
+        Files.write(Path.of("target", "lint.txt"), lines);
+        Stream.concat(byVerdict.entrySet().stream(), byCode.entrySet().stream())
+                .forEach(count -> System.out.printf("%6d  %s%n", count.getValue(), count.getKey()));
+        assertThat(byVerdict).as("models in %s", folder).isNotEmpty();
+    }
+
+    private String verdict(String name, byte[] content) {
+        Lint lint;
+        try {
+            lint = new Lint(name, ModelFile.read(name, inOurNamespace(content)).root());
+        } catch (ModelFile.Unreadable e) {
+            return "no XML that is read";
+        }
+        List<Finding> all =
+                Stream.concat(lint.errors().stream(), lint.warnings().stream()).toList();
+        all.forEach(found -> lines.add(found.code() + "\t" + name + "\t" + found.element() + "\t" + found.details()));
+        all.stream().map(Finding::code).distinct().forEach(code -> byCode.merge(code, 1, Integer::sum));
+        if (all.stream().anyMatch(found -> found.code().startsWith("bpmn."))) {
+            return "forbidden by the standard";
+        }
+        return lint.errors().isEmpty() ? "taken" : "valid, but would not run as drawn";
+    }
+
+    /** Operaton's own models write its extensions in a namespace that means the same. */
+    private static byte[] inOurNamespace(byte[] content) {
+        return new String(content, StandardCharsets.ISO_8859_1)
+                .replaceAll("http://operaton.org/schema/1.0/bpmn|http://activiti.org/bpmn", Bpmn.EXTENSIONS)
+                .getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private static boolean isModel(Path file) {
+        return Files.isRegularFile(file) && file.toString().matches(".*\\.bpmn(20\\.xml)?");
+    }
+}
