@@ -48,6 +48,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/inbox.css")
 @StyleSheet("console/workshop.css")
 @StyleSheet("console/edit.css")
+@StyleSheet("console/checks.css")
 @StyleSheet("console/papers.css")
 @StyleSheet("console/workbench.css")
 public class Application implements AppShellConfigurator {

@@ -14,18 +14,18 @@ import javax.xml.stream.XMLStreamReader;
  * @param names by element id
  * @param ways sequence flows by their ids: most have no name, but lead from somewhere to somewhere
  */
-record DiagramNames(Map<String, String> names, Map<String, Way> ways) {
+public record DiagramNames(Map<String, String> names, Map<String, Way> ways) {
 
     /** Ids of the elements that a sequence flow connects. */
-    record Way(String from, String to) {}
+    public record Way(String from, String to) {}
 
-    DiagramNames {
+    public DiagramNames {
         names = Map.copyOf(names);
         ways = Map.copyOf(ways);
     }
 
     /** @return nothing if the text is not well-formed XML */
-    static DiagramNames in(String bpmn) {
+    public static DiagramNames in(String bpmn) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         Map<String, String> names = new HashMap<>();

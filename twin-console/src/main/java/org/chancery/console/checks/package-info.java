@@ -1,0 +1,2 @@
+/** What the checks say of a draft. */
+package org.chancery.console.checks;
