@@ -15,7 +15,7 @@ import org.chancery.engine.casefile.Transactions;
 public final class CheckDesk implements Checks {
 
     /** What is to be looked at, and keeps nothing from being put in force. */
-    private static final List<Rule> WARNINGS = List.of(new LatestDecisionRule());
+    private static final List<Rule> WARNINGS = List.of(new LatestDecisionRule(), TableRule.WARNINGS);
 
     private final Transactions transactions;
     private final ModelCheck check;

@@ -42,6 +42,7 @@ public final class ModelCheck {
             new InboxColumnRule(),
             new MessageRule(),
             new TemplateRule(),
+            TableRule.ERRORS,
             new DecisionResultRule());
 
     private final Set<String> works;

@@ -19,6 +19,8 @@
  *       {@code camunda:delegateExpression="${name}"} and by no other means.
  *   <li>Conditions and decisions in FEEL ({@code language="feel"}), without {@code now()}, {@code today()},
  *       {@code random number()}, {@code uuid()} and external functions, which would not replay.
+ *   <li>No two rows of a table match one input under {@code UNIQUE}, or with different outputs under {@code ANY}; cells
+ *       fit their column: see {@link org.chancery.engine.table}.
  *   <li>A decision with several outputs hands them on one by one:
  *       {@code <camunda:outputParameter name="reason"><camunda:script scriptFormat="feel">decisionResult[1].reason}.
  *   <li>A user task has {@code camunda:candidateGroups="amr"} (one organisation code), or

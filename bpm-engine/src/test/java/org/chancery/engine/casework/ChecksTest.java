@@ -64,6 +64,24 @@ class ChecksTest {
     }
 
     @Test
+    void anOverlapStopsADeploymentAndAGapIsAWarning() {
+        ModelFiles files = SOUND.with(Map.of("fee.dmn", """
+                <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="fees" name="fees" namespace="test">
+                  <decision id="fee" name="Fee"><decisionTable id="table">
+                    <input id="in"><inputExpression typeRef="integer"><text>age</text></inputExpression></input>
+                    <output id="out" name="fee" />
+                    <rule id="adult"><inputEntry><text>>= 18</text></inputEntry><outputEntry><text>9</text></outputEntry></rule>
+                    <rule id="old"><inputEntry><text>>= 65</text></inputEntry><outputEntry><text>0</text></outputEntry></rule>
+                  </decisionTable></decision>
+                </definitions>"""));
+        assertThat(checks.of(ANALYST, files).warnings()).extracting(Finding::code).contains("table.gap");
+        assertThatThrownBy(() -> bench.models().deploy(ANALYST, "licence", files.resources()))
+                .isInstanceOfSatisfying(ModelRefused.class, refused -> assertThat(refused.findings())
+                        .extracting(finding -> finding.element() + " " + finding.code())
+                        .containsExactly("old table.overlap"));
+    }
+
+    @Test
     void aClerkIsNotAnswered() {
         assertThatThrownBy(() -> checks.of(AMR_LI, SOUND)).isInstanceOf(NotPermitted.class);
     }

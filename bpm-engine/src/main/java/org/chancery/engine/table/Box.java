@@ -1,0 +1,50 @@
+package org.chancery.engine.table;
+
+import java.util.BitSet;
+import java.util.List;
+
+/** A set of inputs: for each {@link Axis}, some of its pieces. They are never changed. */
+record Box(List<BitSet> sides) {
+
+    boolean isEmpty() {
+        return sides.stream().anyMatch(BitSet::isEmpty);
+    }
+
+    boolean meets(Box other, Effort effort) {
+        for (int axis = 0; axis < sides.size(); axis++) {
+            effort.spend(steps(sides.get(axis)));
+            if (!sides.get(axis).intersects(other.sides.get(axis))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether it holds all of the other, on this axis and those after it. */
+    boolean holds(Box other, int from, Effort effort) {
+        for (int axis = from; axis < sides.size(); axis++) {
+            effort.spend(4 * steps(other.sides.get(axis)));
+            BitSet outside = (BitSet) other.sides.get(axis).clone();
+            outside.andNot(sides.get(axis));
+            if (!outside.isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** An input that lies in both, which must meet. */
+    int[] shared(Box other) {
+        int[] input = new int[sides.size()];
+        for (int axis = 0; axis < input.length; axis++) {
+            BitSet both = (BitSet) sides.get(axis).clone();
+            both.and(other.sides.get(axis));
+            input[axis] = both.nextSetBit(0);
+        }
+        return input;
+    }
+
+    private static long steps(BitSet side) {
+        return 2 + side.length() / 1024;
+    }
+}

@@ -1,0 +1,40 @@
+package org.chancery.engine.table;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+
+/** Walks a DMN file of any version: an element's parts stand in its own namespace. */
+final class Dmn {
+
+    private Dmn() {}
+
+    static List<Element> children(Element parent, String name) {
+        List<Element> found = new ArrayList<>();
+        for (Node node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {
+            if (node instanceof Element child
+                    && name.equals(child.getLocalName())
+                    && child.getNamespaceURI() != null
+                    && child.getNamespaceURI().equals(parent.getNamespaceURI())) {
+                found.add(child);
+            }
+        }
+        return found;
+    }
+
+    static Optional<Element> child(Element parent, String name) {
+        return children(parent, name).stream().findFirst();
+    }
+
+    /** The FEEL of a cell or an expression. */
+    static String text(Element holder) {
+        return child(holder, "text").map(text -> text.getTextContent().strip()).orElse("");
+    }
+
+    /** What an analyst calls it. */
+    static String name(Element element) {
+        return element.getAttribute(element.getAttribute("name").isBlank() ? "id" : "name");
+    }
+}

@@ -1,0 +1,62 @@
+package org.chancery.engine.table;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.w3c.dom.Element;
+
+/** Takes down what is found of one decision. Every text may name the {@code decision}. */
+final class Report {
+
+    /** Findings of one kind that are told; whoever has mended them is told the next. */
+    private static final int MOST = 25;
+
+    private static final int LONGEST_DETAIL = 400;
+
+    private final String file;
+    private final String id;
+    private final String name;
+    private final List<Finding> errors;
+    private final List<Finding> warnings;
+    private final Map<String, Integer> counts = new HashMap<>();
+
+    Report(String file, Element decision, List<Finding> errors, List<Finding> warnings) {
+        this.file = file;
+        this.id = decision.getAttribute("id");
+        this.name = Dmn.name(decision);
+        this.errors = errors;
+        this.warnings = warnings;
+    }
+
+    /** @param rule id of the rule; empty if the decision as a whole is meant */
+    void error(String rule, String code, Map<String, Object> details) {
+        add(errors, rule, code, details);
+    }
+
+    void warning(String rule, String code, Map<String, Object> details) {
+        add(warnings, rule, code, details);
+    }
+
+    private void add(List<Finding> into, String rule, String code, Map<String, Object> details) {
+        int count = counts.merge(code, 1, Integer::sum);
+        if (count <= MOST) {
+            into.add(finding(rule, code, details));
+        } else if (count == MOST + 1) {
+            warnings.add(finding("", "table.more", Map.of("max", MOST)));
+        }
+    }
+
+    private Finding finding(String rule, String code, Map<String, Object> details) {
+        Map<String, Object> all = new HashMap<>(details);
+        all.put("decision", name);
+        all.replaceAll((key, value) -> value instanceof String text ? shortened(text) : value);
+        return new Finding(file, rule.isEmpty() ? id : rule, code, Map.copyOf(all));
+    }
+
+    private static String shortened(String text) {
+        return text.codePointCount(0, text.length()) <= LONGEST_DETAIL
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, LONGEST_DETAIL)) + "…";
+    }
+}

@@ -1,0 +1,74 @@
+package org.chancery.engine.table;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.w3c.dom.Element;
+
+/** What the decisions of one file require (DMN 1.3 §6.3.13): it is in that file, and none requires itself. */
+final class Requirements {
+
+    private final Element definitions;
+    private final Map<String, Set<String>> ids = new HashMap<>();
+    private final Map<String, List<String>> required = new HashMap<>();
+
+    Requirements(Element definitions) {
+        this.definitions = definitions;
+        for (Element decision : Dmn.children(definitions, "decision")) {
+            required.put(decision.getAttribute("id"), targets(decision, "informationRequirement", "requiredDecision"));
+        }
+    }
+
+    void check(Element decision, Effort effort, Report report) {
+        lacking(decision, "informationRequirement", "requiredDecision", "decision", report);
+        lacking(decision, "informationRequirement", "requiredInput", "inputData", report);
+        lacking(decision, "authorityRequirement", "requiredAuthority", "knowledgeSource", report);
+        targets(decision, "knowledgeRequirement", "requiredKnowledge")
+                .forEach(id -> report.error("", "table.knowledge", Map.of("ref", id)));
+        if (requiresItself(decision.getAttribute("id"), effort)) {
+            report.error("", "table.circle", Map.of());
+        }
+    }
+
+    private void lacking(Element decision, String requirement, String reference, String kind, Report report) {
+        Set<String> present = ids.computeIfAbsent(
+                kind,
+                name -> Dmn.children(definitions, name).stream()
+                        .map(element -> element.getAttribute("id"))
+                        .collect(Collectors.toSet()));
+        targets(decision, requirement, reference).stream()
+                .filter(id -> !present.contains(id))
+                .forEach(id -> report.error("", "table.requirement", Map.of("ref", id)));
+    }
+
+    private boolean requiresItself(String id, Effort effort) {
+        Set<String> reached = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(required.get(id));
+        while (!open.isEmpty() && !reached.contains(id)) {
+            effort.spend(16);
+            String next = open.pop();
+            if (reached.add(next)) {
+                open.addAll(required.getOrDefault(next, List.of()));
+            }
+        }
+        return reached.contains(id);
+    }
+
+    /** The engine heeds what follows the {@code #} alone. */
+    private static List<String> targets(Element decision, String requirement, String reference) {
+        List<String> targets = new ArrayList<>();
+        for (Element one : Dmn.children(decision, requirement)) {
+            for (Element target : Dmn.children(one, reference)) {
+                String href = target.getAttribute("href");
+                targets.add(href.substring(href.indexOf('#') + 1));
+            }
+        }
+        return targets;
+    }
+}
