@@ -48,7 +48,7 @@ class DraftsIT {
                     .replace("camunda.org/schema", "operaton.org/schema")
                     .replace("P2D", "P3D");
             choose(page, "stall.bpmn", theirs.getBytes(StandardCharsets.UTF_8));
-            assertThat(page.locator(".file-choice li")).containsText("were mapped");
+            assertThat(page.locator(".file-choice > ul li")).containsText("were mapped");
             Patiently.until(page, button(page, "Import")::click, page.locator("[data-revision='2']"));
             page.locator("#revision-name").fill("Three days");
             Patiently.until(page, button(page, "Give it this name")::click, page.getByText("Three days"));
@@ -68,7 +68,7 @@ class DraftsIT {
 
             page.navigate("workbench");
             choose(page, "again.zip", Files.readAllBytes(archive.path()));
-            assertThat(page.locator(".file-choice li").first()).isVisible();
+            assertThat(page.locator(".file-choice > ul li").first()).isVisible();
             gallery.look(page, "workbench", "en");
             Patiently.until(page, button(page, "Import as a draft")::click, page.locator(".draft-head"));
             assertThat(drafts.files(analyst, drafts.list(analyst).getFirst().last()))

@@ -84,8 +84,9 @@ public class TimelineView extends DraftScreen {
             name.addClassName("revision-name");
             rows.row(
                             new Span(text(revision.number() + " "), name),
-                            text(bench.time().second(revision.at(), getLocale()) + " · "
-                                    + bench.person(revision.by(), getLocale())),
+                            new Div(
+                                    new Div(bench.time().second(revision.at(), getLocale())),
+                                    text(bench.person(revision.by(), getLocale()))),
                             what(revision),
                             acts(draft, revision.number()))
                     .getElement()
