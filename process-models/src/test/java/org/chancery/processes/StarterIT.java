@@ -54,9 +54,11 @@ class StarterIT {
                 Engine engine = EngineNode.start(config, quorum.ledger(), quorum.personKeys())) {
             Checks checks = engine.workbench().checks();
             assertThat(checks.of(ANALYST, stall)).isEqualTo(CLEAN);
-            shipped.forEach(service -> assertThat(
-                            checks.of(ANALYST, ModelFiles.read(service.resources())).errors())
-                    .isEmpty());
+            for (ServiceBundle service : shipped) {
+                Checks.Verdict verdict = checks.of(ANALYST, ModelFiles.read(service.resources()));
+                assertThat(verdict.errors()).isEmpty();
+                assertThat(verdict.warnings()).noneMatch(found -> found.resource().endsWith(".bpmn"));
+            }
             ModelFiles untimed = stall.with(Map.of(
                     "stall.bpmn", stall.texts().get("stall.bpmn").replace("${startLegalClock}", "${estCheck}")));
             assertThat(checks.of(ANALYST, untimed).errors())
