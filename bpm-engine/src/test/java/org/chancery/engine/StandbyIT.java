@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.chancery.engine.casework.Workbench.AMR_LI;
 import static org.chancery.engine.casework.Workbench.AMR_WANG;
 import static org.chancery.engine.casework.Workbench.AUDITOR;
+import static org.chancery.engine.casework.Workbench.ANALYST;
 import static org.chancery.engine.casework.Workbench.FOUNDER;
 import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
 
@@ -81,6 +82,9 @@ class StandbyIT extends OnThreeNodes {
         Engine there = standbys.getLast();
 
         String number = here.cases().start(FOUNDER, "licence", LicenceParts.application(), "a");
+        ModelFiles licence = here.workbench().drafts().files(ANALYST, new Edition.Deployed("licence", 1));
+        assertThat(here.workbench().checks().of(ANALYST, licence))
+                .isEqualTo(nodes.get(leader()).engine().workbench().checks().of(ANALYST, licence));
         assertThat(here.cases().view(FOUNDER, number).summary().number())
                 .as("what was written through a standby is read there at once")
                 .isEqualTo(number);

@@ -40,7 +40,7 @@ class ChecksIT {
             String broken = drafts.files(analyst, first)
                     .texts()
                     .get("est.bpmn")
-                    .replace("registrarDecision = \"grant\"", "registrarDecision == \"grant\"")
+                    .replace("registrarDecision = \"grant\"", "registrarDecision is \"grant\"")
                     .replace("formRef=\"est-review\"", "formRef=\"review\"")
                     .replace("attachedToRef=\"supplement\"", "attachedToRef=\"checked\"");
             drafts.save(analyst, first, Map.of("est.bpmn", broken, "extra.form", "[]"), Set.of());

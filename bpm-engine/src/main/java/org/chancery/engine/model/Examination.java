@@ -53,6 +53,7 @@ final class Examination {
     List<Finding> errors() {
         List<Finding> findings = new ArrayList<>(unread);
         findings.addAll(findings(ModelCheck.RULES));
+        findings.addAll(findings(List.of(new StartMessageRule(Examination::begunBy))));
         if (findings.stream().noneMatch(found -> found.element().isEmpty())) { // each file could be read
             findings.addAll(acrossProcesses(resources));
         }
@@ -164,6 +165,14 @@ final class Examination {
     private static boolean sameElement(Finding found, Finding problem) {
         return found.resource().equals(problem.resource())
                 && (problem.element().isEmpty() || found.element().equals(problem.element()));
+    }
+
+    private static Optional<String> begunBy(String message) {
+        CommandContext context = Context.getCommandContext();
+        return Optional.ofNullable(
+                        context.getEventSubscriptionManager().findMessageStartEventSubscriptionByNameAndTenantId(message, null))
+                .map(start -> context.getProcessDefinitionManager().findLatestProcessDefinitionById(start.getConfiguration()))
+                .map(ProcessDefinition::getKey);
     }
 
     private static boolean inForce(String processKey) {

@@ -33,6 +33,7 @@ public final class ModelCheck {
             new FlowRule(),
             new ReservedNameRule(),
             new ReferenceRule(),
+            new KeyRule(),
             new PublicFactRule(),
             new WorkerVariableRule(),
             new RetentionRule(),
@@ -114,7 +115,9 @@ public final class ModelCheck {
             List<Finding> findings) {
         try {
             FormSchema form = FormSchema.parse(new String(content, StandardCharsets.UTF_8));
-            forms.put(form.id(), form);
+            if (forms.put(form.id(), form) != null) {
+                findings.add(new Finding(name, "", "model.form-twice", Map.of("key", form.id())));
+            }
             form.fields().stream()
                     .filter(FormField::personal)
                     .map(FormField::key)

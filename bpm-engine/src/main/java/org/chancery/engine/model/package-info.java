@@ -8,6 +8,8 @@
  *       could read is refused when it is deployed. A form lies in the same
  *       deployment as the process that uses it; its {@code id} is its key. Elements name it by
  *       {@code camunda:formRef="key" camunda:formRefBinding="deployment"}, not by {@code camunda:formKey}.
+ *   <li>A process keeps the rules of BPMN 2.0.2 and uses nothing that the engine would ignore: see {@link
+ *       org.chancery.engine.model.standard}. Each path leads to an end event.
  *   <li>Elements stand at most 100 deep; an expression has at most 1,000 characters.
  *   <li>{@code errorRef} names the id of an {@code <error>} of the same file. {@code camunda:in businessKey} is refused:
  *       a called process belongs to its caller's case.

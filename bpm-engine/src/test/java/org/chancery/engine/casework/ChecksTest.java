@@ -63,6 +63,39 @@ class ChecksTest {
                         ModelRefused.class, refused -> assertThat(errors).containsAll(refused.findings()));
     }
 
+    /** Else the checks would pass files that cannot be put in force. */
+    @Test
+    void soIsWhatTheEngineFindsOnlyWhileItDeploys() {
+        String begun = """
+                <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="t">
+                  <message id="m" name="amr-go"/><process id="%s" isExecutable="true">
+                    <startEvent id="s"><messageEventDefinition messageRef="m"/></startEvent>
+                    <sequenceFlow id="f" sourceRef="s" targetRef="e"/><endEvent id="e"/></process></definitions>""";
+        String decision = """
+                <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="d" name="d" namespace="n">
+                  <decision id="quota" name="q">%s<literalExpression><text>1</text></literalExpression></decision>
+                </definitions>""";
+        String requires = "<informationRequirement><requiredDecision href='#gone'/></informationRequirement>";
+        ModelFiles first = ModelFiles.of(Map.of("first.bpmn", begun.formatted("first")));
+        bench.models().deploy(ANALYST, "first", first.resources());
+        assertThat(checks.of(ANALYST, first).errors()).extracting(Finding::code).doesNotContain("model.start-message");
+
+        ModelFiles doubled = SOUND.with(Map.of(
+                "second.bpmn", begun.formatted("second"),
+                "same.bpmn", Licence.BPMN,
+                "tax2.form", Licence.TAX,
+                "a.dmn", decision.formatted(""),
+                "b.dmn", decision.formatted(requires)));
+        assertThat(checks.of(ANALYST, doubled).errors())
+                .extracting(found -> found.code() + " " + found.resource() + " " + found.element())
+                .contains(
+                        "model.start-message second.bpmn s",
+                        "model.key-twice same.bpmn licence",
+                        "model.form-twice tax2.form ",
+                        "model.key-twice b.dmn quota",
+                        "model.missing-required b.dmn quota");
+    }
+
     @Test
     void anOverlapStopsADeploymentAndAGapIsAWarning() {
         ModelFiles files = SOUND.with(Map.of("fee.dmn", """

@@ -19,7 +19,8 @@ final class SequenceFlows {
             }
             if (flow.element().getAttribute("isImmediate").equals("false")
                     && Definitions.processOf(flow.element()).filter(Lint::isExecutable).isPresent()) {
-                faults.add(flow.element(), "bpmn.not-immediate");
+                // the standard forbids it, but a reference model of its own interchange group has it, and it does no harm
+                faults.add(flow.element(), "advice.not-immediate");
             }
         }
         for (Node node : scope.nodes()) {

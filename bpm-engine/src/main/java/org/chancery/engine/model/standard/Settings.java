@@ -24,6 +24,7 @@ final class Settings {
                     .forEach(part -> check(part, faults));
             bindings(node.element(), faults);
             parameters(node, faults);
+            node.children("extensionElements").flatMap(Bpmn::children).forEach(at -> complete(at, faults));
         }
     }
 
@@ -63,6 +64,24 @@ final class Settings {
         if (!mappings.isEmpty() && takesNone || outputs && givesNone) {
             faults.add(node, "unrunnable.parameters");
         }
+    }
+
+    /** What the properties panel leaves behind when an entry is added and not filled in. */
+    private static void complete(Element at, Faults faults) {
+        boolean handsOn = Bpmn.isExtension(at, "in") || Bpmn.isExtension(at, "out");
+        boolean listens = Bpmn.isExtension(at, "executionListener") || Bpmn.isExtension(at, "taskListener");
+        if (handsOn && !saysAny(at, "variables", "businessKey")
+                && !(saysAny(at, "source", "sourceExpression") && saysAny(at, "target"))) {
+            faults.add(at, "unrunnable.hands-on-nothing");
+        }
+        if (listens && !saysAny(at, "delegateExpression", "expression", "class")
+                && Bpmn.children(at).noneMatch(part -> Bpmn.isExtension(part, "script"))) {
+            faults.add(at, "unrunnable.idle-listener");
+        }
+    }
+
+    private static boolean saysAny(Element at, String... names) {
+        return Stream.of(names).anyMatch(name -> !at.getAttribute(name).isBlank());
     }
 
     private static String setting(Element at, String name) {
