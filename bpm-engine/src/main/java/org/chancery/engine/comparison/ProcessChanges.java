@@ -108,17 +108,17 @@ final class ProcessChanges {
 
     /** Whether the cases that stand there cannot be taken over this difference. */
     private boolean strands(Part was, Part is, Fact.Difference difference) {
-        String term = difference.either().term();
-        return switch (term) {
+        return switch (difference.either().term()) {
                     case "camunda:candidateGroups", "triggeredByEvent", "isExecutable" -> true;
                     case "multiInstanceLoopCharacteristics" ->
                         difference.cameOrWent()
                                 || isSequential(difference.was()) != isSequential(difference.is())
                                 || !after.waitsAt(is);
                     case "camunda:type", "messageEventDefinition" ->
-                        difference.cameOrWent() || ProcessParts.isExternal(was) != ProcessParts.isExternal(is);
+                        ProcessParts.isExternal(was) != ProcessParts.isExternal(is);
                     case "camunda:async", "camunda:asyncBefore", "camunda:asyncAfter" -> difference.is() == null;
-                    default -> term.endsWith("EventDefinition") && difference.cameOrWent();
+                    case "conditionalEventDefinition" -> difference.cameOrWent();
+                    default -> false;
                 };
     }
 

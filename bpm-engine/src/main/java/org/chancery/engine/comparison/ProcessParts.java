@@ -45,7 +45,13 @@ final class ProcessParts {
         file.parts.forEach(this::resolveDefault);
         file.parts.forEach(this::sort);
         for (Part lane : file.of("lane")) { // an inner lane comes after the one around it
-            lane.take("flowNodeRef").forEach(member -> lanes.put(byId.get(member.shown()), lane));
+            for (Fact member : lane.take("flowNodeRef")) {
+                if (member.cosmetic()) {
+                    lanes.put(byId.get(member.shown()), lane);
+                } else {
+                    lane.add("flowNodeRef", member);
+                }
+            }
         }
         incoming = flows.stream().collect(Collectors.groupingBy(Flow::target));
         outgoing = flows.stream().collect(Collectors.groupingBy(Flow::source));

@@ -188,7 +188,7 @@ final class Spelling {
 
     private void write(Element element, StringBuilder to) {
         to.append('<').append(escaped(tag(element)));
-        attributes(element).forEach((name, value) -> to.append(" %s=\"%s\"".formatted(escaped(name), escaped(value))));
+        attributes(element).forEach((name, value) -> to.append(" " + escaped(name) + "=\"" + escaped(value) + '"'));
         to.append('>').append(escaped(text(element)));
         // modelers put children in the schema's order; among those of one name the order stays
         content(element).stream()
@@ -219,6 +219,6 @@ final class Spelling {
     }
 
     private static String plain(String name) {
-        return name.replaceFirst("^camunda:", "");
+        return name.startsWith("camunda:") ? name.substring("camunda:".length()) : name;
     }
 }

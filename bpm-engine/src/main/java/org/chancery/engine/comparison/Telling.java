@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.chancery.engine.Comparisons.Change;
 import org.chancery.engine.Comparisons.Severity;
 
@@ -19,6 +20,7 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
     private static final int LONGEST = 400;
 
     private static final int MOST_PARTICULARS = 40;
+    private static final Pattern UNSTORABLE = Pattern.compile("[\\p{Cs}\\x00]");
 
     static Severity cosmeticIf(boolean known) {
         return known ? COSMETIC : OUTCOMES;
@@ -111,7 +113,7 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
         private static String cut(String text, int from) {
             int end = Math.min(text.length(), from + LONGEST);
             String part = (from > 0 ? "…" : "") + text.substring(from, end) + (end < text.length() ? "…" : "");
-            return part.replaceAll("[\\p{Cs}\\x00]", "\uFFFD");
+            return UNSTORABLE.matcher(part).replaceAll("\uFFFD");
         }
     }
 }

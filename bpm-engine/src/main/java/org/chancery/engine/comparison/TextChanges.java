@@ -12,25 +12,30 @@ record TextChanges(Telling telling) {
 
     /** Names of things. What applicants are told of their case ({@code status.…}) is not among them. */
     private static final Set<String> LABELS =
-            Set.of("title", "summary", "element", "field", "option", "help", "text", "check", "rule", "column", "decision");
+            Set.of("element", "field", "option", "help", "text", "check", "rule", "column", "decision");
 
     void texts(Map<String, String> before, Map<String, String> after) {
         Pairs<String> keys = new Pairs<>(before.keySet(), after.keySet()).by(List::of);
-        keys.removed().forEach(key -> tell(text(key).with("was", before.get(key)), "text-gone"));
-        keys.added().forEach(key -> tell(text(key).with("is", after.get(key)), "text-new"));
+        keys.removed().forEach(key -> tell(key, fact(key, before), null));
+        keys.added().forEach(key -> tell(key, null, fact(key, after)));
         keys.each((key, same) -> {
             if (!before.get(key).equals(after.get(key))) {
-                tell(text(key).withValues(before.get(key), after.get(key)), "text");
+                tell(key, fact(key, before), fact(key, after));
             }
         });
     }
 
-    private Telling.About text(String key) {
-        return telling.about(key, "text").with("name", key);
+    private void tell(String key, Fact was, Fact is) {
+        telling.about(key, "text").tell(new Fact.Difference(was, is));
     }
 
-    private static void tell(Telling.About text, String code) {
-        text.tell(code, Telling.cosmeticIf(LABELS.contains(text.element().split("\\.", 2)[0])));
+    private static Fact fact(String key, Map<String, String> texts) {
+        String text = texts.get(key);
+        String[] words = key.split("\\.", 2);
+        boolean label = LABELS.contains(words[0]);
+        return (label || words[0].equals("status")) && words.length == 2
+                ? new Fact("text." + words[0], words[1], text, text, label)
+                : new Fact("text.other", key, text, text, key.equals("title") || key.equals("summary"));
     }
 
     /** Scenarios are not deployed, so no case depends on them. */

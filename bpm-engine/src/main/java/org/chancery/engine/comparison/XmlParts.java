@@ -58,7 +58,8 @@ final class XmlParts {
             "camunda:executionListener", "event",
             "camunda:taskListener", "event");
 
-    private static final Set<String> WORDS = Set.of("documentation", "description");
+    /** What is written in them is for people alone. */
+    private static final Set<String> WORDS = Set.of("documentation", "description", "flowNodeRef");
     private static final Set<String> NAME_IS_A_LABEL = Set.of(
             "definitions",
             "collaboration",
@@ -134,8 +135,13 @@ final class XmlParts {
 
     /** The engine goes by the flows' own ends. */
     private static boolean repeatsAFlow(Element element) {
-        return List.of("incoming", "outgoing").contains(Spelling.tag(element))
-                && Spelling.children(element).isEmpty();
+        return List.of("incoming", "outgoing").contains(Spelling.tag(element)) && isBare(element);
+    }
+
+    /** Whether it holds nothing but its text. */
+    private static boolean isBare(Element element) {
+        return Spelling.children(element).isEmpty()
+                && Set.of("id", "textFormat").containsAll(Spelling.written(element).keySet());
     }
 
     private void note(Element detail, Part part, String path) {
@@ -144,7 +150,7 @@ final class XmlParts {
         String which = detail.getAttribute(calledBy);
         String shown = spelling.shown(detail, calledBy);
         boolean words = (WORDS.contains(tag) || part.kind.equals("textAnnotation") && tag.equals("text"))
-                && Spelling.children(detail).isEmpty();
+                && isBare(detail);
         part.add(
                 path + tag + (which.isEmpty() ? "" : " " + which),
                 new Fact(tag, which, spelling.exact(detail), shown, words && isPlain(shown)));

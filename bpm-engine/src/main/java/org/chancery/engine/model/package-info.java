@@ -50,7 +50,8 @@
  *       {@code ${issue}} ({@code register}, {@code prefix}, {@code numberIn}), {@code ${notify}} ({@code status}). An
  *       external task of the topic {@code twin-read} has a {@code purpose}.
  *   <li>Texts: {@code <processKey>_en.properties} and {@code <processKey>_zh_CN.properties}, UTF-8, with {@code title},
- *       {@code summary}, {@code element.<id>}, {@code field.<key>}, {@code option.<key>.<value>}.
+ *       {@code summary}, {@code element.<id>}, {@code field.<key>}, {@code option.<key>.<value>}; for decisions
+ *       {@code decision.<id>}, {@code column.<expression or name>} and {@code rule.<id>}.
  * </ul>
  */
 package org.chancery.engine.model;

@@ -41,8 +41,9 @@ class FileChangesTest {
     void labelsAreCosmeticAndWhatApplicantsAreToldIsNot() {
         assertThat(Told.of("p_en.properties", "title=Permit\nstatus.REFUSED=60 days", "=Permit", " = Licence\n#", "60", "6"))
                 .containsExactly(
-                        "CHANGES The text status.REFUSED in p_en.properties: was “60 days”, is “6 days”.",
-                        "COSMETIC The text title in p_en.properties: was “Permit”, is “Licence”.");
+                        "CHANGES The texts in p_en.properties, what applicants are told at the status REFUSED:"
+                                + " was “60 days”, is “6 days”.",
+                        "COSMETIC The texts in p_en.properties, text “title”: was “Permit”, is “Licence”.");
     }
 
     @Test

@@ -1,0 +1,229 @@
+package org.chancery.processes.comparison;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.xml.XMLConstants;
+import org.chancery.engine.ModelXml;
+import org.w3c.dom.Attr;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/** A BPMN or DMN file. */
+final class XmlMutant implements Mutant {
+
+    /** They repeat what the flows say. */
+    private static final Set<String> IDLE = Set.of("incoming", "outgoing");
+
+    private static final Set<String> SHOWN = Set.of("laneSet", "lane", "flowNodeRef", "description", "documentation");
+    private static final Set<String> CALLED_BY_NAME =
+            Set.of("message", "signal", "property", "outputParameter", "inputParameter", "output");
+
+    private final Element root;
+    private final Random random;
+    private final List<Element> elements = new ArrayList<>();
+    private final Map<String, String> prefixes = new HashMap<>();
+
+    XmlMutant(String text, Random random) throws SAXException, IOException {
+        this.root = ModelXml.parse(text.getBytes(StandardCharsets.UTF_8));
+        this.random = random;
+        collect(root);
+    }
+
+    private void collect(Element around) {
+        for (Element element : children(around)) {
+            if (!IDLE.contains(element.getLocalName()) && !element.getNamespaceURI().matches(".*DI/?")) {
+                elements.add(element);
+                collect(element);
+            }
+        }
+    }
+
+    /** Each name of an element is as likely as any other, however often it occurs. */
+    @Override
+    public Mutation mutate() {
+        String tag = any(elements.stream().map(Element::getLocalName).distinct().toList());
+        Element element = any(named(tag));
+        Optional<Mutation> made = switch (random.nextInt(8)) {
+            case 0 -> attribute(element, false);
+            case 1 -> attribute(element, true);
+            case 2 -> text(element);
+            case 3 -> remove(element);
+            case 4 -> extend(element);
+            case 5 -> reroute();
+            case 6 -> exchange(element);
+            default -> reparent(element);
+        };
+        return made.map(one -> new Mutation(one.what() + " at " + tag + " " + element.getAttribute("id"), one.mayBeCosmetic()))
+                .orElseGet(this::mutate);
+    }
+
+    private Optional<Mutation> attribute(Element element, boolean remove) {
+        List<Attr> all = attributes(element).stream()
+                .filter(one -> !one.getName().equals("id") && !(remove && isDefault(one)))
+                .toList();
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        Attr one = any(all);
+        if (remove) {
+            element.removeAttributeNode(one);
+        } else {
+            one.setValue(one.getValue() + "x");
+        }
+        boolean word = one.getName().equals("label")
+                || one.getName().equals("name") && !CALLED_BY_NAME.contains(element.getLocalName());
+        return made((remove ? "removed @" : "changed @") + one.getName(), word);
+    }
+
+    private static boolean isDefault(Attr attribute) {
+        return attribute.getValue().matches("UNIQUE|.*tFormalExpression");
+    }
+
+    private Optional<Mutation> text(Element element) {
+        if (!children(element).isEmpty() || element.getTextContent().isBlank()) {
+            return Optional.empty();
+        }
+        element.setTextContent(element.getTextContent() + "1");
+        return made("text", SHOWN.contains(element.getLocalName()));
+    }
+
+    private Optional<Mutation> remove(Element element) {
+        if (element.getLocalName().equals("text") && element.getTextContent().matches("-?")) {
+            return Optional.empty();
+        }
+        element.getParentNode().removeChild(element);
+        return made("removed", SHOWN.contains(element.getLocalName()));
+    }
+
+    private Optional<Mutation> extend(Element element) {
+        String namespace = any(List.of("http://camunda.org/schema/1.0/bpmn", "urn:unknown"));
+        if (random.nextBoolean()) {
+            element.setAttributeNS(namespace, "x:novel", "1");
+        } else {
+            element.appendChild(element.getOwnerDocument().createElementNS(namespace, "x:novel"));
+        }
+        return made("extended", false);
+    }
+
+    private Optional<Mutation> reroute() {
+        if (named("sequenceFlow").isEmpty()) {
+            return Optional.empty();
+        }
+        String end = any(List.of("sourceRef", "targetRef"));
+        Element flow = any(named("sequenceFlow"));
+        Element other = any(named("sequenceFlow"));
+        String was = flow.getAttribute(end);
+        if (flow.getAttribute("sourceRef").equals(other.getAttribute("sourceRef"))
+                || flow.getAttribute("targetRef").equals(other.getAttribute("targetRef"))) {
+            return Optional.empty();
+        }
+        flow.setAttribute(end, other.getAttribute(end));
+        if (random.nextBoolean()) {
+            other.setAttribute(end, was);
+        }
+        return made("rerouted " + flow.getAttribute("id") + " with " + other.getAttribute("id"), false);
+    }
+
+    /** All the same words are still in the file. */
+    private Optional<Mutation> exchange(Element element) {
+        Element other = any(named(element.getLocalName()));
+        String text = element.getTextContent();
+        if (!children(element).isEmpty() || text.isBlank() || text.equals(other.getTextContent()) || SHOWN.contains(element.getLocalName())) {
+            return Optional.empty();
+        }
+        element.setTextContent(other.getTextContent());
+        other.setTextContent(text);
+        return made("exchanged " + text, false);
+    }
+
+    private Optional<Mutation> reparent(Element element) {
+        Node parent = any(named(element.getLocalName())).getParentNode();
+        if (parent == element.getParentNode() || element.getLocalName().equals("text")) {
+            return Optional.empty();
+        }
+        parent.appendChild(element);
+        return made("put elsewhere", SHOWN.contains(element.getLocalName()));
+    }
+
+    private static Optional<Mutation> made(String what, boolean mayBeCosmetic) {
+        return Optional.of(new Mutation(what, mayBeCosmetic));
+    }
+
+    /** With other prefixes, the attributes shuffled, other blanks and comments. */
+    @Override
+    public String respelt() {
+        StringBuilder xml = new StringBuilder();
+        write(root, xml);
+        String declarations = prefixes.entrySet().stream()
+                .map(one -> " xmlns:%s='%s'".formatted(one.getValue(), one.getKey()))
+                .collect(Collectors.joining());
+        return xml.insert(name(root).length() + 1, declarations).toString();
+    }
+
+    private void write(Element element, StringBuilder xml) {
+        xml.append('<').append(name(element));
+        List<Attr> attributes = new ArrayList<>(attributes(element));
+        Collections.shuffle(attributes, random);
+        for (Attr one : attributes) {
+            String value = one.getValue().replaceFirst("^bpmn:(?=tFormal)", prefix(element.getNamespaceURI()));
+            xml.append(' ').append(name(one)).append("='").append(escaped(value)).append('\'');
+        }
+        xml.append(any(List.of(">", ">\r\n\t", "><!-- -->")));
+        for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
+            if (node instanceof Element child) {
+                write(child, xml);
+            } else if (node.getNodeType() == Node.TEXT_NODE) {
+                xml.append(escaped(node.getNodeValue().strip()));
+            }
+        }
+        xml.append("</").append(name(element)).append('>');
+    }
+
+    private String name(Node node) {
+        return node.getNamespaceURI() == null ? node.getNodeName() : prefix(node.getNamespaceURI()) + node.getLocalName();
+    }
+
+    private String prefix(String namespace) {
+        return prefixes.computeIfAbsent(namespace, any -> "n" + prefixes.size()) + ":";
+    }
+
+    private static String escaped(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace("'", "&apos;");
+    }
+
+    private List<Element> named(String tag) {
+        return elements.stream().filter(one -> one.getLocalName().equals(tag)).toList();
+    }
+
+    private static List<Attr> attributes(Element element) {
+        return IntStream.range(0, element.getAttributes().getLength())
+                .mapToObj(i -> (Attr) element.getAttributes().item(i))
+                .filter(one -> !XMLConstants.XMLNS_ATTRIBUTE_NS_URI.equals(one.getNamespaceURI()))
+                .toList();
+    }
+
+    private static List<Element> children(Element element) {
+        NodeList nodes = element.getChildNodes();
+        return IntStream.range(0, nodes.getLength())
+                .mapToObj(nodes::item)
+                .filter(Element.class::isInstance)
+                .map(Element.class::cast)
+                .toList();
+    }
+
+    private <T> T any(List<T> some) {
+        return some.get(random.nextInt(some.size()));
+    }
+}

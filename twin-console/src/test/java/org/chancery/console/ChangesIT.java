@@ -1,0 +1,135 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Edition;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.Workbench;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a draft of P01 changes: in words, side by side, and for somebody who is sent the link. */
+class ChangesIT {
+
+    private static final String IN_STEP = """
+            (wider) => {
+              const [one, other] = [...document.querySelectorAll('chancery-diagram')]
+                  .map(({ viewer }) => viewer.get('canvas').viewbox());
+              return one.width > wider && Math.abs(one.width - other.width) + Math.abs(one.x - other.x) < 5;
+            }""";
+
+    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+
+    @Test
+    void anAnalystSeesEachChangeAndAnAuditorTheSameByItsLink(@TempDir Path data) {
+        try (Office office = new Office(data)) {
+            Engine engine = office.part(Engine.class);
+            Office.awaitRecording(engine);
+            Workbench workbench = engine.workbench();
+            Actor analyst = FiledCase.actor(office, "analyst");
+            String draft = workbench.drafts().begin(analyst, new Edition.Deployed("est", 1), "2027");
+            Edition.Drafted first = new Edition.Drafted(draft, 1);
+            ModelFiles base = workbench.drafts().files(analyst, first);
+            Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+            page.navigate("workbench/changes?draft=" + draft);
+            assertThat(page.locator(".change-list")).containsText("Nothing differs");
+
+            workbench.drafts().save(analyst, first, changed(base), Set.of());
+            assertThat(page.locator(".change-list > ol > li"))
+                    .containsText(new String[] {
+                        "department: was “bank”, is “tax”",
+                        "“Invoice quota”, row 4, Invoices a month at most: was 50, is 80.",
+                        "greatest length: was “120”, is “80”",
+                        "The decision step “Invoice quota” was moved",
+                        "task listener on “create”: was not set",
+                        "text “title”"
+                    });
+            assertThat(page.locator("[data-filter='']")).hasText("All changes: 6");
+            diagramsGoInStep(page);
+            gallery.look(page, "changes-process", "en");
+
+            sentence(page, "row 4").press("Enter");
+            assertThat(page.locator(".side-pair td[data-tone] code")).hasText(new String[] {"50", "80"});
+            assertThat(page.locator(".side-after td[data-tone]")).isInViewport();
+            gallery.look(page, "changes-table", "en");
+            sentence(page, "greatest length").click();
+            assertThat(page.locator(".side-after .tone-changed.is-sought")).containsText("maxLength 80");
+            gallery.look(page, "changes-form", "en");
+
+            page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+            page.locator("#copy-link").click();
+            assertThat(page.locator(".edition-sharing [role=status]")).hasText("Copied.");
+            String link = (String) page.evaluate("navigator.clipboard.readText()");
+            workbench.drafts().restore(analyst, first);
+            assertThat(page.locator(".change-list")).containsText("Nothing differs");
+
+            theLinkStillShowsThem(office.person("auditor"), link);
+            assertThatThrownBy(() -> workbench.comparisons().between(FiledCase.actor(office, "operator"), base, base))
+                    .isInstanceOf(EngineException.NotPermitted.class);
+            assertThat(gallery.findings()).isEmpty();
+            assertThat(office.complaints).isEmpty();
+        }
+    }
+
+    private static void diagramsGoInStep(Page page) {
+        page.locator(".side-after[data-ready]").waitFor();
+        sentence(page, "was moved").click();
+        Locator moved = page.locator(".side-after .djs-shape[data-element-id=invoiceQuota]");
+        assertThat(moved).hasClass(Pattern.compile("tone-changed.*is-sought"));
+        assertThat(moved).isInViewport();
+        Object width = page.evaluate("document.querySelector('chancery-diagram').viewer.get('canvas').viewbox().width");
+        page.locator(".side-before .diagram-buttons button").nth(1).click();
+        page.waitForFunction(IN_STEP, ((Number) width).doubleValue() * 1.2);
+    }
+
+    private void theLinkStillShowsThem(Page page, String link) {
+        page.navigate(link);
+        assertThat(page.locator(".change-list > ol > li")).hasCount(6);
+        page.locator("[data-filter=COSMETIC]").click();
+        assertThat(page.locator(".change-list > ol > li")).hasCount(1);
+        assertThat(page.locator(".side-after ins")).containsText("Found");
+        gallery.look(page, "compare", "zh-CN");
+
+        page.locator("#compare-after").selectOption("est:1");
+        page.locator("#compare").click();
+        assertThat(page.locator(".change-list")).containsText("两者没有区别");
+    }
+
+    private static Locator sentence(Page page, String words) {
+        return page.locator(".change-sentence", new Page.LocatorOptions().setHasText(words));
+    }
+
+    private static Map<String, String> changed(ModelFiles base) {
+        Map<String, String> files = base.texts();
+        String process = files.get("est.bpmn")
+                .replaceFirst("candidateGroups=\"bank\"", "candidateGroups=\"tax\"")
+                .replace("\"branches\" targetRef=\"invoiceQuota\"", "\"branches\" targetRef=\"tax\"")
+                .replace("\"invoiceQuota\" targetRef=\"tax\"", "\"invoiceQuota\" targetRef=\"taxDecided\"")
+                .replace("\"tax\" targetRef=\"taxDecided\"", "\"tax\" targetRef=\"invoiceQuota\"")
+                .replaceFirst(
+                        "(?s)(<bpmn:userTask id=\"seal\".*?<bpmn:extensionElements>)",
+                        "$1<camunda:taskListener event=\"create\" expression=\"x\" />");
+        return Map.of(
+                "est.bpmn",
+                process,
+                "est-invoice-quota.dmn",
+                files.get("est-invoice-quota.dmn").replace("<text>50</text></outputEntry>\n        <o", "<text>80</text></outputEntry><o"),
+                "est-start.form",
+                files.get("est-start.form").replaceFirst("\"maxLength\": 120", "\"maxLength\": 80"),
+                "est_en.properties",
+                files.get("est_en.properties").replaceFirst("(?m)^title=.*", "title=Found"));
+    }
+}
