@@ -52,7 +52,7 @@ public final class FileChanges {
         for (String gone : files.removed()) {
             telling(gone, gone).ofFile().tell("removed", gone.endsWith(".bpmn") ? BREAKS : ofAWhole(gone));
         }
-        files.added().forEach(name -> telling(name, name).ofFile().tell("added", ofAWhole(name)));
+        added(files.added());
         files.each(this::compare);
         List<Change> all = new ArrayList<>();
         told.forEach((severity, changes) -> {
@@ -62,6 +62,18 @@ public final class FileChanges {
             }
         });
         return List.copyOf(all);
+    }
+
+    /** A version keeps no scenarios, so against one all of a draft's are new. */
+    private void added(List<String> files) {
+        int scenarios = after.ending(ModelFiles.SCENARIO).size();
+        boolean together = scenarios > 1 && before.ending(ModelFiles.SCENARIO).isEmpty();
+        files.stream()
+                .filter(name -> !(together && name.endsWith(ModelFiles.SCENARIO)))
+                .forEach(name -> telling(name, name).ofFile().tell("added", ofAWhole(name)));
+        if (together) {
+            telling("", "").ofFile().with("count", scenarios).tell("scenarios", Telling.COSMETIC);
+        }
     }
 
     private static Severity ofAWhole(String file) {

@@ -54,6 +54,12 @@ class FileChangesTest {
     }
 
     @Test
+    void againstAVersionAllScenariosAreOneChange() {
+        assertThat(Told.between(Map.of(), Map.of("a.scenario", "a", "b.scenario", "b")))
+                .containsExactly("COSMETIC 2 scenarios come with it; the earlier edition keeps none.");
+    }
+
+    @Test
     void aChangeKeepsItsNamesInBothLanguagesThroughJson() throws Exception {
         ModelFiles before = ModelFiles.of(Map.of(
                 "p.bpmn", PROCESS, "p_en.properties", "element.check=Look {is}", "p_zh_CN.properties", "element.check=审核"));

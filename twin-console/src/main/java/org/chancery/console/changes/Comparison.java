@@ -23,8 +23,8 @@ class Comparison extends Div {
     Comparison(
             Editions editions, Optional<Edition> before, Edition after, String severity, UnaryOperator<String> address) {
         addClassName("comparison");
-        Side was = editions.side(true, before);
-        Side is = editions.side(false, Optional.of(after));
+        Side was = editions.side(true, before, Optional.of(after));
+        Side is = editions.side(false, Optional.of(after), before);
         List<Change> all = editions.bench().workbench().comparisons().between(editions.actor(), was.files(), is.files());
         if (all.isEmpty()) {
             add(new ChangeList(all));

@@ -36,11 +36,16 @@ record Editions(Bench bench, Actor actor, Locale locale) {
         return "workbench/compare?" + new QueryParameters(parameters).getQueryString();
     }
 
-    Side side(boolean earlier, Optional<Edition> edition) {
+    /** A version keeps no scenarios: beside a draft it has those with which the draft began. */
+    Side side(boolean earlier, Optional<Edition> edition, Optional<Edition> other) {
         if (edition.isEmpty()) {
             return new Side(earlier, t("changes.nothing"), ModelFiles.of(Map.of()), Map.of());
         }
         ModelFiles files = drafts().files(actor, edition.get());
+        if (edition.get() instanceof Edition.Deployed && other.orElse(null) instanceof Edition.Drafted revision) {
+            files = files.with(drafts().files(actor, new Edition.Drafted(revision.draft(), 1))
+                    .ending(ModelFiles.SCENARIO));
+        }
         return new Side(earlier, title(edition.get()), files, OpenDraft.texts(files, service(edition.get()), locale));
     }
 

@@ -46,7 +46,11 @@ class SideBySide extends Section {
             head.add(button);
         }
         add(head, pair);
-        open(first);
+        setVisible(!files.isEmpty());
+        files.keySet().stream()
+                .filter(file -> file.equals(first) || first.isEmpty())
+                .findFirst()
+                .ifPresent(this::open);
     }
 
     /** Goes to the place of a change. */
