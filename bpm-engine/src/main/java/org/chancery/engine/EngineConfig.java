@@ -22,6 +22,7 @@ import org.chancery.ledger.NodeKey;
  * @param snapshotEach leaves from one snapshot of the state to the next; alike on all nodes of a cluster
  * @param channels through which notices are sent while this node leads
  * @param documents which may be attached to cases
+ * @param directDeployment whether one analyst may deploy alone, without an {@linkplain Enactments enactment}
  */
 public record EngineConfig(
         String nodeId,
@@ -34,7 +35,8 @@ public record EngineConfig(
         Optional<Path> keptIn,
         long snapshotEach,
         List<NoticeChannel> channels,
-        DocumentRules documents) {
+        DocumentRules documents,
+        boolean directDeployment) {
 
     private static final long SNAPSHOT_EACH = 10_000;
 
@@ -44,7 +46,7 @@ public record EngineConfig(
         channels = List.copyOf(channels);
     }
 
-    /** Of a node that does not sign its records. */
+    /** Of a node that does not sign its records, and takes direct deployments. */
     public EngineConfig(
             String nodeId,
             Database database,
@@ -63,7 +65,8 @@ public record EngineConfig(
                 Optional.empty(),
                 SNAPSHOT_EACH,
                 List.of(),
-                DocumentRules.USUAL);
+                DocumentRules.USUAL,
+                true);
     }
 
     /** The same node, that signs its records with this key. */
@@ -79,7 +82,8 @@ public record EngineConfig(
                 keptIn,
                 snapshotEach,
                 channels,
-                documents);
+                documents,
+                directDeployment);
     }
 
     /** The same node under another name. */
@@ -95,7 +99,8 @@ public record EngineConfig(
                 keptIn,
                 snapshotEach,
                 channels,
-                documents);
+                documents,
+                directDeployment);
     }
 
     /** The same node, that keeps in this folder what belongs to its database. */
@@ -111,25 +116,76 @@ public record EngineConfig(
                 Optional.of(folder),
                 snapshotEach,
                 channels,
-                documents);
+                documents,
+                directDeployment);
     }
 
     /** The same node, that takes a snapshot each time the ledger has so many leaves more; for trials. */
     public EngineConfig snapshottingEach(long leaves) {
         return new EngineConfig(
-                nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, leaves, channels, documents);
+                nodeId,
+                database,
+                clock,
+                services,
+                checks,
+                runJobs,
+                recordKey,
+                keptIn,
+                leaves,
+                channels,
+                documents,
+                directDeployment);
     }
 
     /** The same node, that sends notices through these channels. */
     public EngineConfig notifying(List<NoticeChannel> ways) {
         return new EngineConfig(
-                nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, ways, documents);
+                nodeId,
+                database,
+                clock,
+                services,
+                checks,
+                runJobs,
+                recordKey,
+                keptIn,
+                snapshotEach,
+                ways,
+                documents,
+                directDeployment);
     }
 
     /** The same node, that takes in documents by these rules. */
     public EngineConfig taking(DocumentRules rules) {
         return new EngineConfig(
-                nodeId, database, clock, services, checks, runJobs, recordKey, keptIn, snapshotEach, channels, rules);
+                nodeId,
+                database,
+                clock,
+                services,
+                checks,
+                runJobs,
+                recordKey,
+                keptIn,
+                snapshotEach,
+                channels,
+                rules,
+                directDeployment);
+    }
+
+    /** The same node, on which one analyst may deploy alone, or may not. */
+    public EngineConfig deployingDirectly(boolean allowed) {
+        return new EngineConfig(
+                nodeId,
+                database,
+                clock,
+                services,
+                checks,
+                runJobs,
+                recordKey,
+                keptIn,
+                snapshotEach,
+                channels,
+                documents,
+                allowed);
     }
 
     /** The same node, for the engine of one shard: a further one has a folder, or a schema, of its own. */
@@ -145,7 +201,18 @@ public record EngineConfig(
                 ? server.in("shard_" + name)
                 : new Database.H2(folder.orElseThrow().resolve("h2"));
         return new EngineConfig(
-                nodeId, own, clock, services, checks, runJobs, recordKey, folder, snapshotEach, channels, documents);
+                nodeId,
+                own,
+                clock,
+                services,
+                checks,
+                runJobs,
+                recordKey,
+                folder,
+                snapshotEach,
+                channels,
+                documents,
+                directDeployment);
     }
 
     /** How the office counts days; empty if none of its services starts clocks. */

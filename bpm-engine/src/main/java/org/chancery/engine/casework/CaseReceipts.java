@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.DeploymentLeaves;
 import org.chancery.engine.casefile.SealedFields;
 import org.chancery.engine.gate.CommittedValues;
 import org.chancery.engine.gate.PrivatePart;
@@ -64,7 +65,7 @@ final class CaseReceipts {
                                 asked.contains(value.name()) && sight.tells(value.name()) ? value : value.withheld()))
                 .toList();
         OptionalLong deployed =
-                deployments.of(files.modelHash(file.definitionId()), files.deployedAt(file.definitionId()));
+                deployments.of(files.version(file.definitionId()), files.deployedAt(file.definitionId()));
         return deployed.isPresent()
                 ? new CasePage(
                         receipts,

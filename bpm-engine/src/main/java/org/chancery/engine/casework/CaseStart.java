@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Cases.Status;
+import org.chancery.engine.Edition;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.Erasures.State;
@@ -24,6 +25,7 @@ import org.chancery.engine.casefile.ErasureTable;
 import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casefile.PersonalEntries;
 import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.enactment.Commencement;
 import org.chancery.engine.form.FormInput;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.identity.Acting;
@@ -39,8 +41,14 @@ import org.operaton.bpm.engine.repository.ProcessDefinition;
 /** Files an application: checks the form, parts personal values from others, and starts the process with its case. */
 final class CaseStart {
 
+    /** Code of the refusal of a filing in the course of which another version came into force. */
+    private static final String OVERTAKEN = "case.version-replaced";
+
+    private static final int ATTEMPTS = 3;
+
     private final Transactions transactions;
     private final DeployedModels models;
+    private final Commencement commencement;
     private final RuntimeService runtime;
     private final PersonKeys keys;
     private final CaseKeys caseKeys;
@@ -53,6 +61,7 @@ final class CaseStart {
     CaseStart(
             Transactions transactions,
             DeployedModels models,
+            Commencement commencement,
             RuntimeService runtime,
             PersonKeys keys,
             FormInput input,
@@ -60,6 +69,7 @@ final class CaseStart {
             Clock clock) {
         this.transactions = transactions;
         this.models = models;
+        this.commencement = commencement;
         this.runtime = runtime;
         this.keys = keys;
         this.caseKeys = new CaseKeys(keys);
@@ -76,17 +86,30 @@ final class CaseStart {
         }
         OnceOnly once = OnceOnly.of(actor, service, entered, idempotencyKey);
         return before.number(once, entered).orElseGet(() -> {
-            shard.adoptModels();
-            ProcessDefinition definition = models.latest(service);
-            ServiceStops.requireOpen(shard, transactions, service);
-            FormSchema form = startForm(definition);
-            Map<String, Object> values = input.check(form, entered);
-            try {
-                return Acting.as(actor, () -> file(actor, definition, form, values, once));
-            } catch (EngineException e) {
-                return filedMeanwhile(once, entered).orElseThrow(() -> e);
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return startUnderNewest(actor, service, entered, once);
+                } catch (NotPermitted refusal) {
+                    if (!refusal.code().equals(OVERTAKEN) || attempt == ATTEMPTS) {
+                        throw refusal;
+                    }
+                }
             }
         });
+    }
+
+    private String startUnderNewest(Actor actor, String service, Map<String, Object> entered, OnceOnly once) {
+        commencement.settle();
+        shard.adoptModels();
+        ProcessDefinition definition = models.latest(service);
+        ServiceStops.requireOpen(shard, transactions, service);
+        FormSchema form = startForm(definition);
+        Map<String, Object> values = input.check(form, entered);
+        try {
+            return Acting.as(actor, () -> file(actor, definition, form, values, once));
+        } catch (EngineException e) {
+            return filedMeanwhile(once, entered).orElseThrow(() -> e);
+        }
     }
 
     /** The same call, made twice at once: the other one may have filed it. */
@@ -138,6 +161,10 @@ final class CaseStart {
             // a key may have been destroyed since it was made
             caseKeys.refuseErased(actor.personId());
             made.keySet().forEach(caseKeys::refuseErased);
+            if (!commencement.stillHolds(
+                    connection, new Edition.Deployed(definition.getKey(), definition.getVersion()))) {
+                throw new NotPermitted(OVERTAKEN, Map.of());
+            }
             return number;
         });
     }

@@ -1,9 +1,5 @@
 package org.chancery.engine.casework;
 
-import org.chancery.engine.model.Template;
-import org.chancery.engine.model.ProcessFile;
-import org.operaton.bpm.engine.delegate.DelegateExecution;
-import org.chancery.engine.Workbench;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.engine.Cases;
+import org.chancery.engine.Enactments;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.Erasures;
 import org.chancery.engine.Ledgers;
@@ -23,12 +20,16 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.StateHash;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.Work;
+import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
 import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.cluster.Desks;
 import org.chancery.engine.conformance.CaseJudgement;
 import org.chancery.engine.deadline.CalendarRecords;
+import org.chancery.engine.enactment.CasesInFlight;
+import org.chancery.engine.enactment.Commencement;
+import org.chancery.engine.enactment.OnlyEnacted;
 import org.chancery.engine.erasure.CarryingOut;
 import org.chancery.engine.erasure.Certificates;
 import org.chancery.engine.erasure.ErasureDesk;
@@ -48,6 +49,8 @@ import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.model.DeploymentGuard;
 import org.chancery.engine.model.Messaging;
 import org.chancery.engine.model.ModelCheck;
+import org.chancery.engine.model.ProcessFile;
+import org.chancery.engine.model.Template;
 import org.chancery.engine.papers.DraftEnds;
 import org.chancery.engine.rights.CaseRights;
 import org.chancery.engine.shard.OwnShard;
@@ -60,11 +63,13 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.cfg.ProcessEnginePlugin;
 import org.operaton.bpm.engine.impl.history.handler.HistoryEventHandler;
+import org.operaton.bpm.engine.impl.persistence.deploy.Deployer;
 
 /**
  * All that stands above Operaton on a node: what it may run, what each person may do, and the faces of models, cases
@@ -159,7 +164,8 @@ public final class Casework {
         handlers.add(terms);
         engine.setCustomHistoryEventHandlers(handlers);
 
-        engine.setCustomPreDeployers(List.of(new DeploymentGuard(modelCheck())));
+        Deployer guard = new DeploymentGuard(modelCheck());
+        engine.setCustomPreDeployers(config.directDeployment() ? List.of(guard) : List.of(new OnlyEnacted(), guard));
     }
 
     private ModelCheck modelCheck() {
@@ -186,12 +192,14 @@ public final class Casework {
         ProcessEngine engine = configuration.getProcessEngine();
         Transactions transactions = new Transactions(configuration);
         DeployedModels models = new DeployedModels(engine, transactions);
+        Commencement commencement = new Commencement(config, shard, ledger, engine, transactions, models);
         FormInput input = new FormInput(config.checks());
         CaseRights rights = new CaseRights(engine.getTaskService(), models.files());
         CaseFields fields = new CaseFields(engine.getHistoryService(), models, keys);
         CaseDesk cases = new CaseDesk(
                 transactions,
-                new CaseStart(transactions, models, engine.getRuntimeService(), keys, input, shard, config.clock()),
+                new CaseStart(
+                        transactions, models, commencement, engine.getRuntimeService(), keys, input, shard, config.clock()),
                 rights,
                 fields,
                 new CasePosition(engine, models.files()),
@@ -206,6 +214,8 @@ public final class Casework {
                 upgrades,
                 new Unfinished(carrying, ledger),
                 shard.isMain() ? new GroupKeyRecords(transactions, ledger) : shard::adoptModels,
+                shard.isMain() ? commencement::round : () -> {},
+                new CasesInFlight(shard, ledger, transactions, config.clock()),
                 new StateHashRecords(transactions, reached),
                 new PostRound(shard, transactions, engine.getRuntimeService(), models.files(), config.clock()),
                 terms.open(transactions, models.files()),
@@ -244,11 +254,16 @@ public final class Casework {
                         rights,
                         cases,
                         workplace,
+                        commencement,
                         rounds)
                 .open();
         return new Faces(
                 new Desks(
-                        PlainFailures.of(Models.class, models),
+                        PlainFailures.of(
+                                Models.class,
+                                commencement
+                                        .attempts()
+                                        .watching(Models.class, models, Map.of("deploy", Enactments.Way.DEPLOYMENT))),
                         PlainFailures.of(Cases.class, cases),
                         PlainFailures.of(Tasks.class, tasks),
                         workplace,
@@ -265,14 +280,14 @@ public final class Casework {
                 new Rounds(rounds),
                 readAhead,
                 // new models may name work that nodes of the last release do not have
-                () -> upgrades.whenNewest(() -> deployServices(models, transactions)),
+                () -> upgrades.whenNewest(() -> deployServices(commencement, transactions)),
                 models);
     }
 
     /** Further shards adopt them, and count by the same calendars. */
-    private void deployServices(DeployedModels models, Transactions transactions) {
+    private void deployServices(Commencement commencement, Transactions transactions) {
         if (shard.isMain()) {
-            config.services().forEach(service -> models.deploy(service.name(), service.resources()));
+            commencement.deployShipped();
             config.counting().ifPresent(new CalendarRecords(transactions, config.clock())::tell);
         }
     }

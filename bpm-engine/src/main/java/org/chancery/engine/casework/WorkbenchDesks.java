@@ -1,6 +1,7 @@
 package org.chancery.engine.casework;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.Backtests;
@@ -15,9 +16,11 @@ import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
 import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
-import org.chancery.engine.draft.Analysts;
 import org.chancery.engine.comparison.FileChanges;
+import org.chancery.engine.draft.Analysts;
 import org.chancery.engine.draft.DraftDesk;
+import org.chancery.engine.enactment.Commencement;
+import org.chancery.engine.enactment.EnactmentDesk;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.insight.InsightDesk;
 import org.chancery.engine.model.CheckDesk;
@@ -49,15 +52,19 @@ record WorkbenchDesks(
         CaseRights rights,
         CaseDesk cases,
         Workplace workplace,
+        Commencement commencement,
         List<Runnable> rounds) {
 
     Workbench open() {
-        return new Workbench(drafts(), checks(), comparisons(), scenarios(), backtests(), enactments(), insights())
+        Scenarios scenarios = scenarios();
+        return new Workbench(
+                        drafts(), checks(), comparisons(), scenarios, backtests(), enactments(scenarios), insights())
                 .behind(PlainFailures::of);
     }
 
     private Drafts drafts() {
-        return new DraftDesk(transactions, models, config.services(), config.clock());
+        Drafts desk = new DraftDesk(transactions, models, config.services(), config.clock());
+        return commencement.attempts().watching(Drafts.class, desk, Map.of("create", Enactments.Way.IMPORT));
     }
 
     private Checks checks() {
@@ -79,8 +86,13 @@ record WorkbenchDesks(
         return (actor, files) -> Optional.empty(); // SKELETON
     }
 
-    private Enactments enactments() {
-        return new Enactments() {}; // SKELETON
+    private Enactments enactments(Scenarios scenarios) {
+        return commencement
+                .attempts()
+                .watching(
+                        Enactments.class,
+                        new EnactmentDesk(commencement, checks(), scenarios, PublicGround::inForm),
+                        Map.of("propose", Enactments.Way.PROPOSAL, "approve", Enactments.Way.APPROVAL));
     }
 
     private Insights insights() {

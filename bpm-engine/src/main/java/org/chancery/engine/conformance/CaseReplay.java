@@ -161,7 +161,7 @@ final class CaseReplay {
             }
             default -> {
                 if (Interventions.ORDERS.contains(step.type())) {
-                    Interventions.requireRole(step, findings);
+                    Interventions.requireRole(step, notes, findings);
                 } else if (!MOVE_NOTHING.contains(step.type())) {
                     findings.unjudged(step, step.element(), "element-kind", Set.of(step.type()));
                 }

@@ -26,6 +26,7 @@ final class Interventions {
             "version-changed",
             "batch-item-failed");
 
+    private static final Set<String> ENACTED = Set.of("version-changed", "batch-item-failed");
     private static final Set<String> ROLES = Set.of("ADMINISTRATOR", "PROCESS_OPERATOR");
 
     private final CaseState state;
@@ -51,14 +52,28 @@ final class Interventions {
             findings.deviation(step, step.element(), state.ended ? "after-end" : "scope-closed", Map.of());
             return true;
         }
-        requireRole(step, findings);
+        requireRole(step, notes, findings);
         return step.type().equals("modified") ? modified(step, process.get()) : migrated(step, process.get());
     }
 
-    static void requireRole(Step step, Findings findings) {
-        if (step.actor().isEmpty() || !ROLES.contains(step.text("role"))) {
+    /** An analyst may migrate, if the record names the enactment and its two persons. It stays a deviation. */
+    static void requireRole(Step step, RecordNotes notes, Findings findings) {
+        boolean enacted = ENACTED.contains(step.type()) && namesTwoPersons(step);
+        notes.enacted |= enacted;
+        boolean analyst = step.text("role").equals("ANALYST")
+                && (enacted || notes.enacted && step.type().equals("migrated"));
+        if (step.actor().isEmpty() || !ROLES.contains(step.text("role")) && !analyst) {
             findings.deviation(step, step.element(), "no-administrator", Map.of());
         }
+    }
+
+    private static boolean namesTwoPersons(Step step) {
+        String proposer = step.text("proposer");
+        String approver = step.text("approver");
+        return !step.text("enactment").isEmpty()
+                && !proposer.isEmpty()
+                && !proposer.equals(approver)
+                && step.actor().filter(who -> who.key().equals(approver)).isPresent();
     }
 
     private boolean modified(Step step, Scope process) {

@@ -38,6 +38,9 @@ final class RecordNotes {
      */
     record Unless(Scope scope, Node at, int grounds, Runnable finding) {}
 
+    /** Whether it has named an enactment and its two persons. */
+    boolean enacted;
+
     final List<Stopped> stopped = new ArrayList<>();
     final List<Predicate<Visit>> grounds = new ArrayList<>();
     final Map<String, Visit> gone = new HashMap<>();

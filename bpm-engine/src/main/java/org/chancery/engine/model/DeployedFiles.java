@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.Edition;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
@@ -175,6 +176,11 @@ public final class DeployedFiles {
                 .singleResult()
                 .getDeploymentTime()
                 .toInstant();
+    }
+
+    public Edition.Deployed version(String definitionId) {
+        ProcessDefinition definition = repository.getProcessDefinition(definitionId);
+        return new Edition.Deployed(definition.getKey(), definition.getVersion());
     }
 
     /** SHA-256 of the definition's file, as records name it. */

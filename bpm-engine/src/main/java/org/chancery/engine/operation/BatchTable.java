@@ -62,6 +62,14 @@ record BatchTable(Connection connection) {
                 items.size(),
                 0,
                 0);
+        order.mandate()
+                .ifPresent(by -> Sql.change(
+                        connection,
+                        "insert into CH_BATCH_MANDATE (BATCH_, ENACTMENT_, PROPOSER_, APPROVER_) values (?, ?, ?, ?)",
+                        id,
+                        by.enactment(),
+                        by.proposer(),
+                        by.approver()));
         for (int place = 0; place < items.size(); place++) {
             Sql.change(
                     connection,
@@ -90,6 +98,23 @@ record BatchTable(Connection connection) {
         return ask("where SUBJECT_ = ? and ACT_ = ?", subject, act);
     }
 
+    /** Those that carry out the transitional rule of an enactment. */
+    List<Kept> under(String enactment) {
+        return Sql.ask(
+                        connection,
+                        "select BATCH_ from CH_BATCH_MANDATE where ENACTMENT_ = ? order by BATCH_",
+                        row -> row.getString(1),
+                        enactment)
+                .stream()
+                .flatMap(id -> byId(id).stream())
+                .toList();
+    }
+
+    /** Numbers of all cases of this batch. */
+    List<String> cases(String id) {
+        return Sql.ask(connection, "select CASE_ from CH_BATCH_ITEM where BATCH_ = ?", row -> row.getString(1), id);
+    }
+
     /** Numbers of the cases that this batch has done, in its order. */
     List<String> done(String id) {
         return Sql.ask(
@@ -108,7 +133,7 @@ record BatchTable(Connection connection) {
     }
 
     private List<Kept> ask(String rest, Object... values) {
-        return Sql.ask(connection, "select * from CH_BATCH " + rest, BatchTable::read, values);
+        return Sql.ask(connection, "select * from CH_BATCH " + rest, this::read, values);
     }
 
     List<Placed> waiting(String id, int limit) {
@@ -195,7 +220,7 @@ record BatchTable(Connection connection) {
                 item.place()));
     }
 
-    private static Kept read(ResultSet row) throws SQLException {
+    private Kept read(ResultSet row) throws SQLException {
         Map<String, String> renamed = row.getString("RENAMED_")
                 .lines()
                 .map(line -> line.split(" "))
@@ -219,6 +244,16 @@ record BatchTable(Connection connection) {
         Role role = Role.valueOf(row.getString("ROLE_"));
         // Without groups: a batch takes and completes nobody's task.
         Actor actor = new Actor(batch.by(), row.getString("ORG_"), Set.of(role), Set.of());
-        return new Kept(batch, new Order(actor, role, batch.ground(), Optional.of(batch.id())));
+        return new Kept(batch, new Order(actor, role, batch.ground(), Optional.of(batch.id()), mandate(batch.id())));
+    }
+
+    private Optional<Order.Mandate> mandate(String id) {
+        return Sql.ask(
+                        connection,
+                        "select ENACTMENT_, PROPOSER_, APPROVER_ from CH_BATCH_MANDATE where BATCH_ = ?",
+                        row -> new Order.Mandate(row.getString(1), row.getString(2), row.getString(3)),
+                        id)
+                .stream()
+                .findFirst();
     }
 }

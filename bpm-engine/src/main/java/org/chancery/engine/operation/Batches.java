@@ -1,6 +1,7 @@
 package org.chancery.engine.operation;
 
 import java.sql.Connection;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,12 +92,15 @@ record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource
             Deviations.requireSecondPerson(connection, order, request.subject());
         }
         table.insert(id, request, service, order, clock.instant(), items);
-        order.tell(
-                connection,
-                told("batch-ordered", id)
-                        .with("act", request.act().name())
-                        .with("service", service)
-                        .with("items", items.size()));
+        order.tell(connection, ordered(id, request, service, items.size(), clock.instant()));
+    }
+
+    static Transition ordered(String id, Request request, String service, int items, Instant at) {
+        return new Transition("batch-ordered", at)
+                .with("batch", id)
+                .with("act", request.act().name())
+                .with("service", service)
+                .with("items", items);
     }
 
     private static String service(Connection connection, Request request) {

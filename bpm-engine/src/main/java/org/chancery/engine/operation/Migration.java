@@ -16,6 +16,7 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTransitions;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.model.DrawnProcess;
 import org.chancery.engine.model.Outline.Kind;
 import org.chancery.engine.model.Outline.Step;
 import org.operaton.bpm.engine.RuntimeService;
@@ -30,8 +31,8 @@ import org.operaton.bpm.engine.migration.MigrationPlanValidationException;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 
 /**
- * Takes cases from one version of a process to a newer one: of their service, or of one that they have called. What
- * keeps its id stays what it is; only what is gone is mapped by hand, and only to what is new. Timers keep their times.
+ * Takes cases from one version of a process to a newer one: of their service, or of one that they have called.
+ * {@link MappingRules} say what becomes what. Timers keep their times.
  * To be used within a transaction.
  */
 final class Migration {
@@ -45,8 +46,8 @@ final class Migration {
     private final Request request;
     private final String from;
     private final String to;
-    private final Map<String, String> alike = new TreeMap<>();
-    private final Map<String, String> mapped = new TreeMap<>();
+    private final MappingRules rules;
+    private final Map<String, String> mapped;
 
     /** @throws NotPermitted if the target is not newer, or the request maps what is not to be mapped so */
     Migration(Connection connection, OpenCases cases, DeployedFiles files, Request request) {
@@ -57,19 +58,25 @@ final class Migration {
         this.files = files;
         this.runtime = cases.engine().getRuntimeService();
         this.request = request;
-        this.from = definition(connection, request.subject(), request.from());
-        this.to = definition(connection, request.subject(), request.to());
+        this.from = required(connection, request.subject(), request.from());
+        this.to = required(connection, request.subject(), request.to());
+        Map<String, String> alike = new TreeMap<>();
         runtime.createMigrationPlan(from, to)
                 .mapEqualActivities()
                 .updateEventTriggers() // or conditions are left out; only the ids are taken from it
                 .build()
                 .getInstructions()
                 .forEach(one -> alike.put(one.getSourceActivityId(), one.getTargetActivityId()));
-        mapped.putAll(alike);
-        request.renamed().forEach(this::rename);
+        this.rules = new MappingRules(DrawnProcess.of(files, from), DrawnProcess.of(files, to), alike, request.renamed());
+        this.mapped = rules.mapped();
     }
 
-    private static String definition(Connection connection, String service, int version) {
+    private static String required(Connection connection, String service, int version) {
+        return definition(connection, service, version)
+                .orElseThrow(() -> new NotFound("definition", service + " " + version));
+    }
+
+    static Optional<String> definition(Connection connection, String service, int version) {
         return Sql.ask(
                         connection,
                         "select ID_ from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ = ?",
@@ -77,36 +84,18 @@ final class Migration {
                         service,
                         version)
                 .stream()
-                .findFirst()
-                .orElseThrow(() -> new NotFound("definition", service + " " + version));
-    }
-
-    private void rename(String element, String target) {
-        if (!choices(element).contains(target)) {
-            throw new NotPermitted("operation.unfit-mapping", Map.of("element", element));
-        }
-        mapped.put(element, target);
-        if (files.outline(from).steps().get(element).many()) {
-            mapped.put(element + OpenCases.FRAME, target + OpenCases.FRAME);
-        }
-    }
-
-    private List<String> choices(String element) {
-        Map<String, Step> before = files.outline(from).steps();
-        Map<String, Step> after = files.outline(to).steps();
-        Step old = before.get(element);
-        if (old == null || alike.containsKey(element)) {
-            return List.of();
-        }
-        return after.values().stream()
-                .filter(step -> after.containsKey(element) ? step.id().equals(element) : !before.containsKey(step.id()))
-                .filter(step -> step.tag().equals(old.tag()) && step.kind() == old.kind() && step.many() == old.many())
-                .map(Step::id)
-                .toList();
+                .findFirst();
     }
 
     /** Each element at which cases stand, by id. */
     List<Mapping> mappings(Connection connection) {
+        return standing(connection, from).entrySet().stream()
+                .map(one -> rules.mapping(one.getKey(), one.getValue()))
+                .toList();
+    }
+
+    /** How many cases stand at which element, by id. */
+    static Map<String, Long> standing(Connection connection, String definition) {
         Map<String, Long> standing = new TreeMap<>();
         Sql.ask(
                         connection,
@@ -115,44 +104,14 @@ final class Migration {
                                 + " join CH_CASE c on c.ROOT_ID_ = p.ROOT_PROC_INST_ID_ where e.PROC_DEF_ID_ = ?"
                                 + " and e.ACT_ID_ is not null and e.IS_EVENT_SCOPE_ = false group by e.ACT_ID_",
                         row -> Map.entry(OpenCases.drawn(row.getString(1)), row.getLong(2)),
-                        from)
+                        definition)
                 .forEach(one -> standing.merge(one.getKey(), one.getValue(), Long::sum));
-        return standing.entrySet().stream()
-                .map(one -> new Mapping(
-                        one.getKey(),
-                        one.getValue(),
-                        Optional.ofNullable(mapped.get(one.getKey())),
-                        choices(one.getKey()),
-                        obstacle(one.getKey())))
-                .toList();
-    }
-
-    /** An open task keeps its department, and what the case still owes it owes in the new version, if that has it. */
-    private Optional<String> obstacle(String element) {
-        String target = mapped.get(element);
-        if (target == null) {
-            return Optional.of("operation.unmapped");
-        }
-        if (!groups(from, element).equals(groups(to, target))) {
-            return Optional.of("operation.other-department");
-        }
-        if (target.equals(element)) {
-            return Optional.empty(); // the order of steps is the analyst's
-        }
-        Set<String> still = Moves.ways(files, to).forward(List.of(target));
-        boolean passes = Moves.ways(files, from).owed(List.of(element)).stream()
-                .map(id -> mapped.getOrDefault(id, id))
-                .anyMatch(id -> files.outline(to).steps().containsKey(id) && !still.contains(id));
-        return passes ? Optional.of("operation.mapping-passes") : Optional.empty();
-    }
-
-    private Set<String> groups(String definition, String element) {
-        return files.process(definition).taskGroups().getOrDefault(element, Set.of());
+        return standing;
     }
 
     /** @throws NotPermitted if one of these elements blocks it, or the engine does not take the plan */
     MigrationPlan plan(List<String> standing) {
-        standing.forEach(element -> obstacle(element).ifPresent(code -> {
+        standing.forEach(element -> rules.obstacle(element).ifPresent(code -> {
             throw new NotPermitted(code, Map.of("element", element));
         }));
         ProcessDefinitionEntity source =

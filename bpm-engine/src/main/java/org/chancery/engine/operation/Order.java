@@ -21,18 +21,21 @@ import org.chancery.engine.identity.Acting;
  *
  * @param batch of which the act is an item
  */
-record Order(Actor actor, Role role, Ground ground, Optional<String> batch) {
+record Order(Actor actor, Role role, Ground ground, Optional<String> batch, Optional<Mandate> mandate) {
+
+    /** The enactment whose {@link TransitionalRule} an order carries out, and the ids of its two persons. */
+    record Mandate(String enactment, String proposer, String approver) {}
 
     /** Nodes and witnesses of the release before it know none of these transitions. */
     private static final int SINCE = 2;
 
     static Order of(Actor actor, Ground ground) {
-        return new Order(actor, role(actor), ground, Optional.empty());
+        return new Order(actor, role(actor), ground, Optional.empty(), Optional.empty());
     }
 
     /** Of a batch that does this. */
     static Order of(Actor actor, Ground ground, Act act) {
-        return new Order(actor, role(actor, act), ground, Optional.empty());
+        return new Order(actor, role(actor, act), ground, Optional.empty(), Optional.empty());
     }
 
     /** @throws NotPermitted unless this person may order a batch that does this; as to seals, an auditor first */
@@ -73,6 +76,9 @@ record Order(Actor actor, Role role, Ground ground, Optional<String> batch) {
 
     /** Adds the act to the running transaction's record. */
     void tell(Connection connection, Transition act) {
+        mandate.ifPresent(by -> act.with("enactment", by.enactment())
+                .naming("proposer", by.proposer())
+                .naming("approver", by.approver()));
         CaseTransitions.annotate(
                 connection,
                 act.with("role", role.name()).with("ground", ground.name()).with("batch", batch.orElse(null)));

@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Shards;
+import org.chancery.engine.enactment.OnlyEnacted;
 import org.chancery.engine.identity.Acting;
 import org.operaton.bpm.engine.IdentityService;
 
@@ -29,8 +32,10 @@ final class RestFilter implements Filter {
 
     private final RestShards shards;
     private final RestActs acts;
+    private final Consumer<Actor> refusedDeployment;
 
-    RestFilter(RestShards shards, RestActs acts) {
+    RestFilter(RestShards shards, RestActs acts, Consumer<Actor> refusedDeployment) {
+        this.refusedDeployment = refusedDeployment;
         this.shards = shards;
         this.acts = acts;
     }
@@ -54,6 +59,10 @@ final class RestFilter implements Filter {
         Optional<String> reason = shards.names().contains(address.shard())
                 ? RestPolicy.refusal(actor.get(), request.getMethod(), address.path())
                 : Optional.of("rest.named-engine");
+        if (RestPolicy.changesModels(request.getMethod(), address.path())) {
+            reason = reason.or(this::onlyEnacted);
+            reason.ifPresent(refused -> refusedDeployment.accept(actor.get()));
+        }
         if (reason.isPresent()) {
             refuse(request, response, 403, reason.get(), Map.of());
             return;
@@ -74,6 +83,12 @@ final class RestFilter implements Filter {
                     RestRefusals.refusal(e).orElseGet(() -> new EngineException.Failed("REST " + path.get(), e));
             RestAnswer.of(refusal, request.getLocale()).write(response);
         }
+    }
+
+    /** The engine would refuse it too, but only once it has read it, and where nothing can be recorded. */
+    private Optional<String> onlyEnacted() {
+        return Optional.of(OnlyEnacted.REFUSAL)
+                .filter(code -> OnlyEnacted.guards(shards.named(Shards.MAIN).engine()));
     }
 
     private void pass(

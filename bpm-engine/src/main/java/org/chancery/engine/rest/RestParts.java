@@ -4,7 +4,10 @@ import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletContextListener;
 import java.util.Set;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
+import org.chancery.engine.Enactments;
+import org.chancery.engine.EngineException;
 import org.glassfish.jersey.jackson.JacksonFeature;
 import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.server.ServerProperties;
@@ -16,17 +19,32 @@ import org.operaton.bpm.engine.rest.impl.FetchAndLockContextListener;
 import org.operaton.bpm.engine.rest.impl.OperatonRestResources;
 import org.operaton.bpm.engine.rest.mapper.JacksonConfigurator;
 import org.operaton.bpm.engine.rest.mapper.MultipartPayloadProvider;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What serves {@code /engine-rest/*}: see {@link org.chancery.engine.EngineRest}. */
 public final class RestParts {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RestParts.class);
+
     private final RestShards shards;
     private final RestFilter filter;
 
-    /** @param cases files each application in the shard of its jurisdiction */
-    public RestParts(RestShards shards, Cases cases) {
+    /**
+     * @param cases files each application in the shard of its jurisdiction
+     * @param enactments is told of whoever is refused a change of the models
+     */
+    public RestParts(RestShards shards, Cases cases, Enactments enactments) {
         this.shards = shards;
-        this.filter = new RestFilter(shards, new RestActs(cases, shards));
+        this.filter = new RestFilter(shards, new RestActs(cases, shards), actor -> refused(enactments, actor));
+    }
+
+    private static void refused(Enactments enactments, Actor actor) {
+        try {
+            enactments.refused(actor, Enactments.Way.REST);
+        } catch (EngineException unrecorded) { // the refusal stands
+            LOG.warn("A refused deployment could not be recorded: {}", unrecorded.toString());
+        }
     }
 
     /** Operaton's resources. The engine asked last in this JVM is the one served. */

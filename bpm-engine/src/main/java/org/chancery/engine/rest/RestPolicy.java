@@ -15,6 +15,8 @@ import org.chancery.engine.identity.Duty;
  * <table>
  *   <caption>Refused on purpose with status 403</caption>
  *   <tr><th>what</th><th>why</th></tr>
+ *   <tr><td>any deployment, unless the operator allows direct ones</td><td>a model comes into force by two
+ *       persons</td></tr>
  *   <tr><td>deployments with scripts or class names</td><td>models reach code only as named work</td></tr>
  *   <tr><td>users, groups, tenants, authorizations</td><td>accounts are kept outside the engine</td></tr>
  *   <tr><td>filters</td><td>could carry expressions</td></tr>
@@ -118,7 +120,19 @@ public final class RestPolicy {
             refusal("task/.+", "rest.task"),
             refusal("history(/.*)?", "rest.history"));
 
+    private static final Pattern DEFINITION = Pattern.compile("(process|decision)-definition/.+");
+
     private RestPolicy() {}
+
+    /** Whether a call would deploy, or change or delete what is deployed; offered or not. */
+    static boolean changesModels(String method, String path) {
+        return switch (method) {
+            case "POST" -> path.startsWith("deployment/");
+            case "PUT", "DELETE" ->
+                path.startsWith("deployment/") || DEFINITION.matcher(path).matches();
+            default -> false;
+        };
+    }
 
     /**
      * @param path see {@link RestAddress#path}: all shards have the same policy

@@ -9,9 +9,16 @@ import org.chancery.engine.EngineException;
  * What an act needs recorded before it can go on, and may be repeated. It is done on a thread of its own, so that its
  * record takes neither the act's id, nor its actor, nor its transaction.
  */
-final class Beforehand {
+public final class Beforehand {
 
     private Beforehand() {}
+
+    public static void run(Runnable needed) {
+        get(() -> {
+            needed.run();
+            return true;
+        });
+    }
 
     static <T> T get(Supplier<T> needed) {
         try {

@@ -114,7 +114,7 @@ public final class OwnShard {
      * Jurisdictions change while nothing is being filed. So whoever knows of a shard knows all that was filed for its
      * jurisdictions before it, and a filing that is repeated there opens no second case.
      */
-    <T> T betweenFilings(Supplier<T> change) {
+    public <T> T betweenFilings(Supplier<T> change) {
         return holding(filings.writeLock(), change);
     }
 

@@ -52,3 +52,50 @@ create table CH_MODEL_COMMENT (
     RESOLVED_BY_ varchar(255),
     primary key (DRAFT_, ID_)
 );
+
+-- Proposals to put a draft's revision in force. TERMS_ and EVIDENCE_ are JSON; the two times are set with the approval.
+create table CH_ENACTMENT (
+    ID_ varchar(32) not null,
+    PLACE_ bigint not null,
+    DRAFT_ varchar(32) not null,
+    SERVICE_ varchar(255) not null,
+    STATE_ varchar(16) not null,
+    TERMS_ varchar(20000) not null,
+    EVIDENCE_ varchar(60000) not null,
+    DUE_AT_ bigint,
+    MIGRATE_AT_ bigint,
+    VERSION_ integer,
+    primary key (ID_)
+);
+create index CH_ENACTMENT_STATE on CH_ENACTMENT (STATE_);
+
+create table CH_ENACTMENT_STEP (
+    ENACTMENT_ varchar(32) not null,
+    STATE_ varchar(16) not null,
+    BY_ varchar(255) not null,
+    ORG_ varchar(64) not null,
+    ROLE_ varchar(32) not null,
+    AT_ bigint not null,
+    REASON_ varchar(1000) not null,
+    RECORD_ varchar(32) not null,
+    primary key (ENACTMENT_, STATE_)
+);
+
+-- The batches that an enactment's transitional rule has ordered, with its two persons.
+create table CH_BATCH_MANDATE (
+    BATCH_ varchar(64) not null,
+    ENACTMENT_ varchar(32) not null,
+    PROPOSER_ varchar(255) not null,
+    APPROVER_ varchar(255) not null,
+    primary key (BATCH_)
+);
+
+-- BY_ is empty where nobody can be named.
+create table CH_REFUSED_DEPLOYMENT (
+    RECORD_ varchar(32) not null,
+    BY_ varchar(255) not null,
+    WAY_ varchar(16) not null,
+    AT_ bigint not null,
+    primary key (RECORD_)
+);
+create index CH_REFUSED_DEPLOYMENT_AT on CH_REFUSED_DEPLOYMENT (AT_);

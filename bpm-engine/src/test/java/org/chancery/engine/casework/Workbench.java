@@ -18,6 +18,7 @@ import java.util.UUID;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Cases;
+import org.chancery.engine.Enactments;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.Erasures;
 import org.chancery.engine.FieldCheck;
@@ -94,6 +95,10 @@ public final class Workbench implements AutoCloseable {
 
     public Models models() {
         return faces.desks().models();
+    }
+
+    public Enactments enactments() {
+        return faces.desks().workbench().enactments();
     }
 
     public Cases cases() {

@@ -30,7 +30,7 @@ class DeploymentRestTest {
     @BeforeAll
     static void start() throws LifecycleException {
         bench = LicenceParts.open();
-        RestParts parts = new RestParts(RestShards.only(new RestShard(bench.engine, bench.tasks())), bench.cases());
+        RestParts parts = new RestParts(RestShards.only(new RestShard(bench.engine, bench.tasks())), bench.cases(), bench.enactments());
         server = new RestServer(parts.servlet(), parts.filter(), parts.listener(), folder);
     }
 

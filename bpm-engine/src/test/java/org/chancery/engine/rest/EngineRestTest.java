@@ -33,7 +33,7 @@ class EngineRestTest {
     @BeforeAll
     static void start() throws LifecycleException {
         bench = LicenceParts.open();
-        RestParts parts = new RestParts(RestShards.only(new RestShard(bench.engine, bench.tasks())), bench.cases());
+        RestParts parts = new RestParts(RestShards.only(new RestShard(bench.engine, bench.tasks())), bench.cases(), bench.enactments());
         server = new RestServer(parts.servlet(), parts.filter(), parts.listener(), folder);
     }
 

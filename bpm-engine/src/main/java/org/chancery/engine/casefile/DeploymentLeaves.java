@@ -1,4 +1,4 @@
-package org.chancery.engine.casework;
+package org.chancery.engine.casefile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.Edition;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Ledger;
 
@@ -15,7 +16,7 @@ import org.chancery.ledger.Ledger;
  * Which leaf tells of a model's deployment. Records stand in the order of their times but for what clocks of several
  * nodes differ by, so a search in halves finds the place.
  */
-final class DeploymentLeaves {
+public final class DeploymentLeaves {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -23,18 +24,15 @@ final class DeploymentLeaves {
     private static final Duration SLACK = Duration.ofMinutes(10);
 
     private final Ledger ledger;
-    private final Map<String, Long> known = new ConcurrentHashMap<>();
+    private final Map<Edition.Deployed, Long> known = new ConcurrentHashMap<>();
 
-    DeploymentLeaves(Ledger ledger) {
+    public DeploymentLeaves(Ledger ledger) {
         this.ledger = ledger;
     }
 
-    /**
-     * @param model SHA-256 of the model's file, as records name it
-     * @param deployedAt when it was deployed
-     */
-    OptionalLong of(String model, Instant deployedAt) {
-        Long kept = known.get(model);
+    /** Versions whose decisions, forms or texts differ may have the same diagram, so its hash would not tell. */
+    public OptionalLong of(Edition.Deployed version, Instant deployedAt) {
+        Long kept = known.get(version);
         if (kept != null) {
             return OptionalLong.of(kept);
         }
@@ -44,8 +42,8 @@ final class DeploymentLeaves {
             if (time(record).isAfter(deployedAt.plus(SLACK))) {
                 return OptionalLong.empty();
             }
-            if (deploys(record, model)) {
-                known.put(model, leaf);
+            if (deploys(record, version)) {
+                known.put(version, leaf);
                 return OptionalLong.of(leaf);
             }
         }
@@ -66,11 +64,12 @@ final class DeploymentLeaves {
         return low;
     }
 
-    private static boolean deploys(JsonNode record, String model) {
+    private static boolean deploys(JsonNode record, Edition.Deployed version) {
         if (record.path("kind").asText().equals("deployment")) {
             for (JsonNode transition : record.path("transitions")) {
                 if (transition.path("type").asText().equals("deployed")
-                        && transition.path("model").asText().equals(model)) {
+                        && transition.path("process").asText().equals(version.service())
+                        && transition.path("version").asInt() == version.version()) {
                     return true;
                 }
             }

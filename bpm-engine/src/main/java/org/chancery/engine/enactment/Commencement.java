@@ -1,0 +1,189 @@
+package org.chancery.engine.enactment;
+
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Counting;
+import org.chancery.engine.Drafts;
+import org.chancery.engine.Edition;
+import org.chancery.engine.Enactments.Enactment;
+import org.chancery.engine.Enactments.State;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.casefile.DeploymentLeaves;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.draft.RevisionTable;
+import org.chancery.engine.enactment.EnactmentTable.Kept;
+import org.chancery.engine.model.DeployedModels;
+import org.chancery.engine.model.Lineage;
+import org.chancery.engine.shard.Beforehand;
+import org.chancery.engine.shard.OwnShard;
+import org.chancery.ledger.Ledger;
+import org.operaton.bpm.engine.ProcessEngine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deploys what is approved when its date has come: in the leader's next round, or before the next filing, whichever is
+ * first. One record deploys it and says that it is in force, so the next leader finds it done or finds it waiting.
+ * Whatever changes enactments or what is in force takes its turn here.
+ */
+public final class Commencement {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Commencement.class);
+
+    /** For the main shard's leader, which may be another node: longer than its rounds are apart. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration AGAIN = Duration.ofMillis(100);
+
+    private final OwnShard shard;
+    private final Ledger ledger;
+    private final Transactions transactions;
+    private final InstantSource clock;
+    private final Conditions conditions;
+    private final Attempts attempts;
+    private final ShippedServices shipped;
+    private final Periods periods;
+
+    public Commencement(
+            EngineConfig config,
+            OwnShard shard,
+            Ledger ledger,
+            ProcessEngine engine,
+            Transactions transactions,
+            DeployedModels models) {
+        this.shard = shard;
+        this.ledger = ledger;
+        this.transactions = transactions;
+        this.clock = config.clock();
+        Lineage lineage = new Lineage(engine, models.files());
+        ZoneId zone = config.counting().map(Counting::zone).orElse(ZoneOffset.UTC);
+        this.conditions = new Conditions(models, lineage, shard, new Dates(zone));
+        this.attempts = new Attempts(transactions, ledger, clock);
+        this.shipped = new ShippedServices(config.services(), models, lineage, attempts);
+        this.periods = new Periods(ledger, models, new DeploymentLeaves(ledger));
+    }
+
+    public Attempts attempts() {
+        return attempts;
+    }
+
+    /** Deploys the services of this release, as far as they replace nothing of the office's own. */
+    public synchronized void deployShipped() {
+        shipped.deploy(this);
+    }
+
+    /** For the main shard's leader: one short question if nothing is due. */
+    public void round() {
+        due().forEach(this::commence);
+    }
+
+    /**
+     * Before a filing reads which version is in force; not within a transaction.
+     *
+     * @throws EngineException.NotCurrent if the main shard's leader has not deployed in time what is due
+     */
+    public void settle() {
+        if (due().isEmpty()) {
+            return;
+        }
+        if (shard.isMain()) {
+            Beforehand.run(this::round);
+            return;
+        }
+        for (long waited = 0; !due().isEmpty(); waited += AGAIN.toNanos()) {
+            if (waited > PATIENCE.toNanos()) {
+                throw new EngineException.NotCurrent(null);
+            }
+            LockSupport.parkNanos(AGAIN.toNanos());
+        }
+    }
+
+    /** At the end of a filing's transaction: whether no other version has taken the place of this one, or should have. */
+    public boolean stillHolds(Connection filing, Edition.Deployed version) {
+        Function<Connection, Boolean> question =
+                main -> EnactmentTable.due(main, clock.instant()).isEmpty()
+                        && Lineage.newest(main, version.service())
+                                .filter(newest -> newest.version() > version.version())
+                                .isEmpty();
+        return shard.isMain() ? question.apply(filing) : shard.copies().main().read(question);
+    }
+
+    private List<String> due() {
+        Function<Connection, List<String>> question = main -> EnactmentTable.due(main, clock.instant());
+        return shard.isMain() ? transactions.run(question) : shard.copies().main().read(question);
+    }
+
+    private synchronized void commence(String id) {
+        if (!due().contains(id)) {
+            return;
+        }
+        Kept kept = read(table -> table.get(id));
+        Enactment approved = kept.enactment();
+        Actor approver = read(table -> table.approver(id));
+        try {
+            act(approver, act -> {
+                Instant due = kept.due().orElseThrow();
+                ModelFiles files = files(act, approved);
+                Conditions.require(
+                        Conditions.unless(Told.isApproved(ledger, approved, files, due), "enactment.not-in-ledger")
+                                .or(() -> conditions.ofFiles(
+                                        act.connection(), approved.service(), approved.base(), files)));
+                deploy(act, approved, due);
+            });
+        } catch (EngineException.NotPermitted | EngineException.ModelRefused | EngineException.Failed refusal) {
+            LOG.warn("The enactment {} of {} could not be put in force", id, approved.service(), refusal);
+            act(approver, act -> {
+                act.step(approved, State.FAILED, refusal.code());
+                act.setDraft(approved, Drafts.State.OPEN);
+            });
+        }
+    }
+
+    void deploy(Act act, Enactment approved, Instant due) {
+        ModelFiles files = files(act, approved);
+        int version = OnlyEnacted.admitting(
+                () -> conditions.lineage().deploy(act.actor(), approved.service(), files));
+        act.table().setVersion(approved.id(), version);
+        act.step(approved.id(), approved.service(), State.IN_FORCE, "", Told.inForce(files.hash(), due));
+    }
+
+    private static ModelFiles files(Act act, Enactment enactment) {
+        return new RevisionTable(act.connection()).files(enactment.evidence().revision());
+    }
+
+    /** @return the id of its record */
+    synchronized String act(Actor actor, Consumer<Act> act) {
+        return Act.of(transactions, ledger, clock, actor, act);
+    }
+
+    <T> T read(Function<EnactmentTable, T> question) {
+        return transactions.run(connection -> question.apply(new EnactmentTable(connection, ledger)));
+    }
+
+    Instant now() {
+        return clock.instant();
+    }
+
+    Conditions conditions() {
+        return conditions;
+    }
+
+    ShippedServices shipped() {
+        return shipped;
+    }
+
+    Periods periods() {
+        return periods;
+    }
+}

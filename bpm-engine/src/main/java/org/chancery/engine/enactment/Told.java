@@ -1,0 +1,94 @@
+package org.chancery.engine.enactment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.Comparisons.Severity;
+import org.chancery.engine.Enactments.Backtest;
+import org.chancery.engine.Enactments.Enactment;
+import org.chancery.engine.Enactments.Evidence;
+import org.chancery.engine.Enactments.State;
+import org.chancery.engine.Enactments.Step;
+import org.chancery.engine.Enactments.Terms;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
+import org.chancery.ledger.Ledger;
+
+/** What the records of an enactment tell anybody. */
+final class Told {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private Told() {}
+
+    static Map<String, Object> proposal(Terms terms, Evidence evidence, Optional<ModelFiles> base, ModelFiles files) {
+        Map<String, Object> told = new TreeMap<>();
+        told.put("draft", evidence.revision().draft());
+        told.put("revision", evidence.revision().revision());
+        told.put("files", evidence.files());
+        base.ifPresent(replaced -> told.put("replaces", replaced.hash()));
+        told.put("ground", terms.ground());
+        terms.effective().ifPresent(day -> told.put("day", day.toString()));
+        told.put("rule", terms.rule().name());
+        terms.cutOver().ifPresent(day -> told.put("cutOver", day.toString()));
+        told.put("renamed", terms.renamed());
+        told.put("warnings", evidence.warnings());
+        told.put(
+                "changes",
+                Stream.of(Severity.values()).collect(Collectors.toMap(Severity::name, evidence::changes)));
+        told.put("scenarios", Map.of("passed", evidence.scenarios().size(), "files", scenarios(files)));
+        evidence.backtest().ifPresent(backtest -> told.put("backtest", figures(backtest)));
+        return told;
+    }
+
+    /** As {@link ModelFiles#hash()} names the other files. */
+    private static String scenarios(ModelFiles files) {
+        return ModelFiles.hash(files.ending(ModelFiles.SCENARIO).entrySet().stream()
+                .map(file -> ModelFiles.hash(file.getValue()) + "  " + file.getKey() + "\n")
+                .collect(Collectors.joining()));
+    }
+
+    private static Map<String, Integer> figures(Backtest backtest) {
+        return Map.of(
+                "cases", backtest.cases(),
+                "changed", backtest.changed(),
+                "better", backtest.better(),
+                "worse", backtest.worse(),
+                "undecided", backtest.undecided());
+    }
+
+    static Map<String, Object> approval(Enactment proposed, Instant due, Optional<Instant> migration) {
+        Map<String, Object> told = new TreeMap<>(inForce(proposed.evidence().files(), due));
+        migration.ifPresent(at -> told.put("migration", at.toString()));
+        return told;
+    }
+
+    /** @param files their hash */
+    static Map<String, Object> inForce(String files, Instant due) {
+        return Map.of("files", files, "effective", due.toString());
+    }
+
+    /** Whether the ledger itself, and not only a row, says that these files were approved for this moment. */
+    static boolean isApproved(Ledger ledger, Enactment enactment, ModelFiles files, Instant due) {
+        return enactment.step(State.APPROVED).flatMap(Step::leaf).stream()
+                .flatMap(leaf -> record(ledger, leaf).path("transitions").valueStream())
+                .anyMatch(told -> told.path("type").asText().equals(Act.type(State.APPROVED))
+                        && told.path("enactment").asText().equals(enactment.id())
+                        && told.path("files").asText().equals(files.hash())
+                        && told.path("effective").asText().equals(due.toString()));
+    }
+
+    private static JsonNode record(Ledger ledger, long leaf) {
+        try {
+            return JSON.readTree(ledger.leaf(leaf).publicPart());
+        } catch (IOException e) {
+            throw new EngineException.Failed("leaf " + leaf + " is not a record", e);
+        }
+    }
+}

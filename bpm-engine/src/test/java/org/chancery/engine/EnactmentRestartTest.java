@@ -1,0 +1,105 @@
+package org.chancery.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.chancery.engine.Legislature.keeping;
+import static org.chancery.engine.casework.Workbench.ANALYST;
+import static org.chancery.engine.casework.Workbench.AUDITOR;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.Enactments.Attempt;
+import org.chancery.engine.Enactments.State;
+import org.chancery.engine.Enactments.Way;
+import org.chancery.engine.trial.KeysInMemory;
+import org.chancery.engine.trial.TrialDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an office has enacted outlasts restarts, releases, and whoever has the node's disk. */
+@EachDatabase
+class EnactmentRestartTest {
+
+    private static final ModelFiles FIRST = Legislature.files("permit");
+
+    private final Permits.Time clock = new Permits.Time();
+    private final InMemoryLedger ledger = new InMemoryLedger();
+    private final KeysInMemory keys = new KeysInMemory();
+
+    @TempDir
+    private Path folder;
+
+    private EngineConfig config;
+    private Legislature law;
+
+    private void start(ModelFiles shipped) {
+        Optional.ofNullable(law).ifPresent(before -> before.engine().close());
+        config = Legislature.config("engine-1", folder, clock, shipped);
+        law = new Legislature(EngineNode.start(config, ledger, keys), "permit");
+    }
+
+    @AfterEach
+    void stop() {
+        law.engine().close();
+    }
+
+    private static ModelFiles release(String title) {
+        return FIRST.with(Map.of("permit_en.properties", "title=" + title));
+    }
+
+    private Optional<LocalDate> inTwoDays() {
+        return Optional.of(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(2));
+    }
+
+    @Test
+    void aStartDeploysWhatWasDueAndNeverWhatItShipsInPlaceOfTheOfficesOwn() throws InterruptedException {
+        start(FIRST);
+        start(release("Second"));
+        assertThat(law.version()).as("a release replaces a release").isEqualTo(2);
+        String id = law.enact(law.draft(), keeping(inTwoDays()));
+
+        law.engine().close();
+        law = null;
+        clock.pass(Duration.ofDays(3));
+        start(release("Third"));
+        LicenceNode.until("the date has passed while the node stood", () -> law.version() == 3);
+        start(release("Third"));
+
+        assertThat(law.version()).isEqualTo(3);
+        assertThat(law.told("enactment-in-force", id)).hasSize(1);
+        assertThat(law.enactments().heldBack(ANALYST))
+                .containsExactly(new Enactments.Shipped("permit", release("Third")));
+        assertThat(law.enactments().attempts(AUDITOR)).extracting(Attempt::way).containsExactly(Way.FILE);
+
+        start(release("Second"));
+        assertThat(law.version()).isEqualTo(3);
+        assertThat(law.enactments().heldBack(ANALYST)).isEmpty();
+        LicenceNode.agrees(law.engine());
+    }
+
+    @Test
+    void anApprovalThatWasWrittenIntoTheDatabaseDeploysNothing() throws SQLException {
+        start(FIRST);
+        String draft = law.draft();
+        String id = law.propose(draft, keeping(inTwoDays()));
+
+        try (Connection beside = TrialDatabase.connect(config.database());
+                Statement statement = beside.createStatement()) {
+            statement.execute("insert into CH_ENACTMENT_STEP select ENACTMENT_, 'APPROVED', 'p-colleague', ORG_, ROLE_,"
+                    + " AT_, REASON_, RECORD_ from CH_ENACTMENT_STEP");
+            statement.execute("update CH_ENACTMENT set STATE_ = 'APPROVED', DUE_AT_ = 1");
+        }
+        assertThat(law.engine().audit(AUDITOR).differences()).isNotEmpty();
+
+        assertThat(law.course(law.file("65")).version()).isEqualTo(1);
+        assertThat(law.told("enactment-in-force", id)).isEmpty();
+        assertThat(law.newest(draft).state()).isEqualTo(State.FAILED);
+    }
+}
