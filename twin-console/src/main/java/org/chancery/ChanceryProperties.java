@@ -1,5 +1,6 @@
 package org.chancery;
 
+import com.vaadin.flow.component.html.H2;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -30,6 +31,8 @@ import org.springframework.util.unit.DataSize;
  *     default {@code node.token} in the data folder, which is made at the first start
  * @param withDatabase whether a log-only node starts as a standby all the same, so that an order can be given at it when
  *     too few other consoles are left; default false
+ * @param directDeployment whether one analyst may deploy over REST without a second person; for development and test
+ *     pipelines, alike on all nodes; default false
  */
 @ConfigurationProperties("chancery")
 public record ChanceryProperties(
@@ -43,7 +46,8 @@ public record ChanceryProperties(
         @DefaultValue Signatures signatures,
         @DefaultValue("512MB") DataSize diskFloor,
         @DefaultValue("") Path operatorToken,
-        @DefaultValue("false") boolean withDatabase) {
+        @DefaultValue("false") boolean withDatabase,
+        @DefaultValue("false") boolean directDeployment) {
 
     public ChanceryProperties {
         data = data.toAbsolutePath().normalize();

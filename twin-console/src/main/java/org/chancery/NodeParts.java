@@ -200,7 +200,8 @@ class NodeParts {
                         List.of(EvlService.bundle(legal), EstService.bundle(legal)),
                         EstChecks.all(clock, legal),
                         true)
-                .keepingIn(properties.data().resolve("engine"));
+                .keepingIn(properties.data().resolve("engine"))
+                .deployingDirectly(properties.directDeployment());
     }
 
     /** @throws BadCalendar if the office's own calendars cannot be used; nothing is guessed instead */

@@ -97,6 +97,7 @@ final class LocalCluster implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-D" + StillLedger.LOGINS_WAIT,
+                "-Dchancery.direct-deployment=true",
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName()));

@@ -41,11 +41,13 @@ final class Office implements AutoCloseable {
     final List<String> complaints = new ArrayList<>();
 
     Office(Path data) {
-        this(new SpringApplication(Application.class), data);
+        this(new SpringApplication(Application.class), data, true);
     }
 
-    private Office(SpringApplication parts, Path data) {
+    /** @param direct whether tests may deploy what they need alone */
+    private Office(SpringApplication parts, Path data, boolean direct) {
         this(parts.run(
+                "--chancery.direct-deployment=" + direct,
                 "--server.port=0",
                 "--spring.profiles.active=demo",
                 "--chancery.data=" + data,
@@ -81,9 +83,18 @@ final class Office implements AutoCloseable {
 
     /** @param parts whose beans stand in for the application's of the same names */
     static Office with(Class<?> parts, Path data) {
+        return new Office(standingIn(parts), data, true);
+    }
+
+    /** The same, where nobody deploys without a second person. */
+    static Office withFourEyes(Class<?> parts, Path data) {
+        return new Office(standingIn(parts), data, false);
+    }
+
+    private static SpringApplication standingIn(Class<?> parts) {
         SpringApplication application = new SpringApplication(Application.class, parts);
         application.setAllowBeanDefinitionOverriding(true);
-        return new Office(application, data);
+        return application;
     }
 
     /** Before nodes of which one answers at this port. */

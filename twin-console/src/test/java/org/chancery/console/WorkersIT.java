@@ -88,6 +88,7 @@ class WorkersIT {
                 "--server.port=0",
                 "--spring.profiles.active=demo",
                 "--chancery.data=" + data,
+                "--chancery.direct-deployment=true",
                 "--chancery.login.record-each=200ms");
         engine = application.getBean(Engine.class);
         rest = "http://localhost:" + application.getEnvironment().getProperty("local.server.port") + "/engine-rest";

@@ -31,6 +31,7 @@ public final class DemoAccounts {
             new Demo("hotline", "许诺", "Xu Nuo", "hotline", Role.CLERK, Set.of("hotline", "hotline-review")),
             new Demo("hotline2", "韩雪", "Han Xue", "hotline", Role.CLERK, Set.of("hotline", "hotline-review")),
             new Demo("analyst", "林青", "Lin Qing", "office", Role.ANALYST, Set.of()),
+            new Demo("analyst2", "方圆", "Fang Yuan", "office", Role.ANALYST, Set.of()),
             new Demo("operator", "马骏", "Ma Jun", "office", Role.PROCESS_OPERATOR, Set.of()),
             new Demo("auditor", "何静", "He Jing", "audit", Role.AUDITOR, Set.of()),
             new Demo("officer", "沈宁", "Shen Ning", "office", Role.DATA_OFFICER, Set.of()),

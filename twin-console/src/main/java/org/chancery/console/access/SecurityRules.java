@@ -81,6 +81,7 @@ public class SecurityRules {
                 .authorizeHttpRequests(rules -> rules.requestMatchers(
                                 "/api/ledger/status",
                                 "/api/ledger/lawfulness",
+                                "/api/services/*/in-force",
                                 "/api/receipts/*",
                                 "/api/receipts/*/later")
                         .permitAll()

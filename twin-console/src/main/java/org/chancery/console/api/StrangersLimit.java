@@ -45,6 +45,7 @@ class StrangersLimit implements HandlerInterceptor, WebMvcConfigurer {
         registry.addInterceptor(this)
                 .addPathPatterns(
                         "/api/receipts/**",
+                        "/api/services/*/in-force",
                         "/models/*",
                         "/ledgers/*/models/*",
                         "/lawfulness/*",

@@ -1,5 +1,6 @@
 package org.chancery.console.models;
 
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -21,13 +22,12 @@ import org.chancery.console.diagram.Diagram;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Rows;
 import org.chancery.console.shell.Screen;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Models;
 
-/** Every deployed version with its diagram, and the deployment of new files. The address holds the chosen version. */
+/** Every deployed version with its diagram. The address holds the chosen version. */
 @Route("models")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR"})
 public class ModelsView extends Screen implements BeforeEnterObserver {
@@ -43,8 +43,7 @@ public class ModelsView extends Screen implements BeforeEnterObserver {
     private final Div drawing = new Div();
     private String chosen = "";
 
-    public ModelsView(
-            Engine engine, ModelTexts texts, OfficeTime time, People people, Refusals refusals, LiveChanges live) {
+    public ModelsView(Engine engine, ModelTexts texts, OfficeTime time, People people, LiveChanges live) {
         super("models.title");
         this.engine = engine;
         this.texts = texts;
@@ -53,8 +52,7 @@ public class ModelsView extends Screen implements BeforeEnterObserver {
         addClassName("wide");
         Paragraph lead = new Paragraph(t("models.lead"));
         lead.addClassName("lead");
-        add(new H1(t("models.title")), lead, versions, drawing);
-        add(new Deployment(engine, refusals, this::showVersions));
+        add(new H1(t("models.title")), lead, new Paragraph(new Anchor("workbench", t("models.change"))), versions, drawing);
         live.refresh(this, this::showVersions);
     }
 

@@ -1,2 +1,2 @@
-/** Models in force, and deploying new ones. */
+/** Models in force. */
 package org.chancery.console.models;

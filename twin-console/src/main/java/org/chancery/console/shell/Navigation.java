@@ -53,6 +53,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("batches.title", "batches", Group.PROCESSES, "list", PROCESS_OPERATOR, AUDITOR, ADMINISTRATOR),
             item("workbench.title", "workbench", Group.PROCESSES, "pencil", ANALYST, AUDITOR, ADMINISTRATOR),
             item("nav.models", "models", Group.PROCESSES, "diagram", ANALYST, ADMINISTRATOR),
+            item("in-force.title", "in-force", Group.PROCESSES, "clock", ANALYST, AUDITOR, ADMINISTRATOR),
             item("nav.ledger", "ledger", Group.TRUST, "ledger", Role.values()),
             item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),
             item("nav.logins", "sign-ins", Group.TRUST, "list", AUDITOR, ADMINISTRATOR),

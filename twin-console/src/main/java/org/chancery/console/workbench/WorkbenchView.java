@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.chancery.console.access.SignedIn;
+import org.chancery.console.enactment.PendingProposals;
 import org.chancery.console.shell.Rows;
 import org.chancery.console.shell.Screen;
 import org.chancery.engine.Actor;
@@ -44,7 +45,7 @@ public class WorkbenchView extends Screen {
         addClassNames("wide", "workbench-list");
         Paragraph lead = new Paragraph(t("workbench.lead"));
         lead.addClassName("lead");
-        add(new H1(t("workbench.title")), lead, new H2(t("workbench.drafts")), drafts);
+        add(new H1(t("workbench.title")), lead, new PendingProposals(bench), new H2(t("workbench.drafts")), drafts);
         if (Bench.writes(actor)) {
             Div ways = new Div(
                     new ChangeForm(bench, inForce(), this::open),

@@ -1,0 +1,81 @@
+package org.chancery.console.api;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.console.enactment.Moment;
+import org.chancery.console.shell.OfficeTime;
+import org.chancery.engine.Enactments.Enacted;
+import org.chancery.engine.Enactments.Proof;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.ledger.Receipt;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The model that was in force at a moment. All of it stands in public records, so anyone may ask. */
+@RestController
+class InForceApi {
+
+    private final Engine engine;
+    private final OfficeTime time;
+    private final Clock clock;
+
+    InForceApi(Engine engine, OfficeTime time, Clock clock) {
+        this.engine = engine;
+        this.time = time;
+        this.clock = clock;
+    }
+
+    /** @param at see {@link Moment}; now, if it is left out */
+    @GetMapping("/api/services/{service}/in-force")
+    InForce inForce(@PathVariable String service, @RequestParam Optional<String> at) {
+        Instant now = clock.instant();
+        Proof proof = at.map(text -> Moment.of(text, time.zone(), now))
+                .orElse(Optional.of(now))
+                .flatMap(moment -> engine.workbench().enactments().inForce(service, moment))
+                .orElseThrow(() -> new EngineException.NotFound("model", service));
+        Optional<Enacted> enacted = proof.period().enactment();
+        return new InForce(
+                service,
+                proof.period().version().version(),
+                proof.period().from(),
+                proof.period().until(),
+                enacted.map(Enacted::ground),
+                proof.files().entrySet().stream()
+                        .map(file -> file(file.getKey(), file.getValue()))
+                        .toList(),
+                enacted.flatMap(Enacted::proposal).map(leaf -> "/api/receipts/" + leaf),
+                enacted.flatMap(Enacted::approval).map(leaf -> "/api/receipts/" + leaf),
+                proof.deployment().map(Receipt::text),
+                proof.successor().map(Receipt::text));
+    }
+
+    private static ModelFile file(String name, String sha256) {
+        boolean open = name.endsWith(".bpmn") || name.endsWith(".dmn");
+        return new ModelFile(name, sha256, Optional.of("/models/" + sha256).filter(address -> open));
+    }
+
+    /**
+     * @param proposal address of its receipt, and {@code approval}
+     * @param receipt of the deployment, whose record has the hash of each file
+     * @param successor receipt of the next version's deployment
+     */
+    record InForce(
+            String service,
+            int version,
+            Instant from,
+            Optional<Instant> until,
+            Optional<String> ground,
+            List<ModelFile> files,
+            Optional<String> proposal,
+            Optional<String> approval,
+            Optional<String> receipt,
+            Optional<String> successor) {}
+
+    /** @param address empty for forms and texts, which are not public */
+    record ModelFile(String name, String sha256, Optional<String> address) {}
+}

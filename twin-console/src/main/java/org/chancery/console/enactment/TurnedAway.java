@@ -1,0 +1,50 @@
+package org.chancery.console.enactment;
+
+import com.vaadin.flow.router.AfterNavigationEvent;
+import com.vaadin.flow.server.ServiceInitEvent;
+import com.vaadin.flow.server.VaadinServiceInitListener;
+import org.chancery.console.access.SignedIn;
+import org.chancery.console.workbench.Bench;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Enactments;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/** Has it recorded when somebody asks for a screen of the workbench who is not admitted to it. */
+@Component
+class TurnedAway implements VaadinServiceInitListener {
+
+    private static final long serialVersionUID = 1;
+    private static final Logger LOG = LoggerFactory.getLogger(TurnedAway.class);
+
+    private final transient Engine engine;
+
+    TurnedAway(Engine engine) {
+        this.engine = engine;
+    }
+
+    @Override
+    public void serviceInit(ServiceInitEvent service) {
+        service.getSource().addUIInitListener(page -> page.getUI().addAfterNavigationListener(this::arrived));
+    }
+
+    private void arrived(AfterNavigationEvent event) {
+        if (event.getLocation().getFirstSegment().equals("workbench") && SignedIn.find().isPresent()) {
+            Actor actor = SignedIn.actor();
+            if (!Bench.writes(actor) && !actor.is(Actor.Role.AUDITOR)) {
+                record(actor);
+            }
+        }
+    }
+
+    private void record(Actor actor) {
+        try {
+            engine.workbench().enactments().refused(actor, Enactments.Way.SCREEN);
+        } catch (EngineException unrecorded) { // the refusal stands
+            LOG.warn("A refused visit to the workbench could not be recorded: {}", unrecorded.toString());
+        }
+    }
+}

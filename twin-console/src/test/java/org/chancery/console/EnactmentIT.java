@@ -1,0 +1,181 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.console.clock.SetClock;
+import org.chancery.console.workbench.Tab;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Drafts;
+import org.chancery.engine.Edition;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ModelFiles;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.annotation.Bean;
+
+/** P01 is changed by two persons, for next Monday; and by nobody alone. */
+class EnactmentIT {
+
+    private static final Instant WEDNESDAY = Instant.parse("2026-11-25T02:00:00Z");
+    private static final Instant MONDAY_IN_SHANGHAI = Instant.parse("2026-11-29T16:00:00Z");
+    private static final SetClock CLOCK = new SetClock(WEDNESDAY);
+
+    /** Reads alike in both languages. */
+    private static final String GROUND = "SAMR 2026/52 §3";
+
+    private static Office office;
+
+    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+
+    static class Standing {
+        @Bean
+        Clock clock() {
+            return CLOCK;
+        }
+    }
+
+    @BeforeAll
+    static void open(@TempDir Path data) {
+        office = Office.withFourEyes(Standing.class, data);
+        Office.awaitRecording(office.part(Engine.class));
+    }
+
+    @AfterAll
+    static void close() {
+        office.close();
+    }
+
+    @AfterEach
+    void nothingToMend() {
+        office.leave();
+        assertThat(gallery.findings()).isEmpty();
+    }
+
+    /** Gives another id to the step at which a case stands; one scenario is kept. */
+    private static String draft() {
+        Drafts drafts = office.part(Engine.class).workbench().drafts();
+        Actor analyst = FiledCase.actor(office, "analyst");
+        Edition.Drafted first = new Edition.Drafted(drafts.begin(analyst, new Edition.Deployed("est", 1), "P01-2026"), 1);
+        ModelFiles files = drafts.files(analyst, first);
+        Map<String, String> renamed = new HashMap<>(files.texts());
+        renamed.keySet().removeIf(name -> !name.endsWith(".bpmn") && !name.endsWith(".properties"));
+        renamed.replaceAll((name, text) -> text.replaceAll("\\bbankRemedy\\b", "bankAgain"));
+        Set<String> others = new HashSet<>(files.ending(ModelFiles.SCENARIO).keySet());
+        others.removeAll(Set.of("usual.scenario", "granted.scenario"));
+        drafts.save(analyst, first, renamed, others);
+        return first.draft();
+    }
+
+    @Test
+    void anAnalystProposesAndAColleagueApprovesForNextMonday() throws Exception {
+        FiledCase.rejectedByTheBank(office);
+        String address = Tab.APPROVAL.address(draft());
+        Page analyst = office.person("analyst");
+        analyst.navigate(address);
+        assertThat(analyst.locator("[data-of=scenarios]")).hasAttribute("data-verdict", "GOOD");
+        assertThat(analyst.locator("#enactment-effective")).hasValue("2026-11-30");
+        analyst.locator("#enactment-rule").selectOption("MIGRATE");
+        assertThat(analyst.locator("#enactment-mapping .blocks")).hasCount(1);
+        analyst.locator("#enactment-propose").click();
+        assertThat(analyst.locator("#enactment-ground")).isFocused();
+        gallery.look(analyst, "proposal-form", "zh-CN");
+        analyst.locator("#enactment-ground").fill(GROUND);
+        analyst.locator("#map-bankRemedy").selectOption("bankAgain");
+        assertThat(analyst.locator("#enactment-mapping .fits")).hasCount(1);
+        analyst.locator("#enactment-propose").click();
+        assertThat(analyst.locator("#enactment-bar")).containsText("不能批准");
+        assertThat(analyst.locator("#enactment-approve")).hasCount(0);
+
+        Page colleague = office.person("analyst2", "en", ColorScheme.LIGHT, 1280, 800);
+        colleague.navigate("workbench");
+        colleague.locator("#pending-proposals a").click();
+        assertThat(colleague.locator("#enactment-approve")).hasText("Approve for Monday 30 November 2026");
+        assertThat(colleague.locator("[data-of=backtest]")).containsText("No backtest");
+        gallery.look(colleague, "approval", "en");
+        colleague.locator("#enactment-approve").click();
+        assertThat(analyst.locator("#enactment-state")).hasAttribute("data-state", "APPROVED");
+        office.leave();
+
+        CLOCK.set(MONDAY_IN_SHANGHAI);
+        Page auditor = office.person("auditor");
+        auditor.navigate(address);
+        assertThat(auditor.locator("#enactment-progress")).containsText("已迁移 1 件");
+        gallery.look(auditor, "enacted", "zh-CN");
+        assertThat(office.complaints).isEmpty();
+
+        assertThat(inForce("2026-11-29").path("version").asInt()).isEqualTo(1);
+        JsonNode monday = inForce("2026-11-30");
+        assertThat(monday.path("from").asText()).isEqualTo(MONDAY_IN_SHANGHAI.toString());
+        assertThat(monday.path("ground").asText()).isEqualTo(GROUND);
+        assertThat(monday.path("receipt").asText()).contains(monday.findValuesAsText("sha256"));
+    }
+
+    private static JsonNode inForce(String day) throws Exception {
+        HttpResponse<String> answer = send(request("api/services/est/in-force?at=" + day));
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return new ObjectMapper().readTree(answer.body());
+    }
+
+    @Test
+    void whoeverMayNotDeployIsRefusedOnScreenAndOverRestAndAnAuditorSeesIt() throws Exception {
+        Page clerk = office.person("registrar");
+        clerk.navigate("workbench");
+        assertThat(clerk.locator("h1")).not().hasText("工作台");
+        String upload = "--b\r\nContent-Disposition: form-data; name=\"data\"; filename=\"est_en.properties\"\r\n\r\n"
+                + "title=Mine\r\n--b--\r\n";
+        HttpResponse<String> alone = send(rest("admin", "deployment/create")
+                .header("Content-Type", "multipart/form-data; boundary=b")
+                .POST(HttpRequest.BodyPublishers.ofString(upload)));
+        assertThat(alone.statusCode()).isEqualTo(403);
+        assertThat(alone.body()).contains("enactment.two-persons");
+        assertThat(send(rest("registrar", "process-definition/key/est").DELETE()).statusCode())
+                .isEqualTo(403);
+
+        Page auditor = office.person("auditor", "en", ColorScheme.LIGHT, 1280, 800);
+        auditor.navigate("in-force?service=est");
+        assertThat(auditor.locator("[data-way=SCREEN]")).containsText("Wang Min");
+        assertThat(auditor.locator("[data-way=REST]")).hasCount(2);
+        gallery.look(auditor, "in-force", "en");
+        auditor.locator("#in-force-day").fill("2020-01-01");
+        auditor.locator("#in-force-ask").click();
+        assertThat(auditor.locator(".screen .notice")).containsText("No version was in force then");
+        office.complaints.clear(); // the clerk's page that was not found
+    }
+
+    private static HttpRequest.Builder rest(String person, String path) {
+        byte[] credentials = (person + ":" + Office.PASSWORD).getBytes(StandardCharsets.UTF_8);
+        return request("engine-rest/" + path)
+                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+    }
+
+    private static HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(office.address() + path));
+    }
+
+    private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        }
+    }
+}
