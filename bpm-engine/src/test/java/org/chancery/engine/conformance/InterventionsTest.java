@@ -343,6 +343,11 @@ class InterventionsTest {
                 .containsExactlyInAnyOrder("no-administrator byclerk", "migrated byclerk");
 
         before = office.all();
+        Forger unenacted = migrated("byanalyst", "set n 1", "migrate byanalyst as=ANALYST", "complete a");
+        assertThat(codes(judge(before, unenacted).deviations()))
+                .containsExactlyInAnyOrder("no-administrator byanalyst", "migrated byanalyst");
+
+        before = office.all();
         Forger otherwise = migrated("otherwise", "set n 1", "migrate otherwise", "complete a");
         change(otherwise, "migrated", told -> ((ObjectNode) told.get("elements")).put("a", "e"));
         assertThat(codes(judge(before, otherwise).deviations()))
