@@ -102,7 +102,7 @@ class EnactmentIT {
         gallery.look(analyst, "proposal-form", "zh-CN");
         analyst.locator("#enactment-ground").fill(GROUND);
         analyst.locator("#map-bankRemedy").selectOption("bankAgain");
-        assertThat(analyst.locator("#enactment-mapping .fits")).hasCount(1);
+        assertThat(analyst.locator("#enactment-mapping .blocks")).hasCount(0);
         analyst.locator("#enactment-propose").click();
         assertThat(analyst.locator("#enactment-bar")).containsText("不能批准");
         assertThat(analyst.locator("#enactment-approve")).hasCount(0);

@@ -143,7 +143,7 @@ class Proposal extends Div {
             String approve = enactment.terms().effective().isPresent()
                     ? getTranslation("enact.approve", words.effective(enactment.terms()))
                     : getTranslation("enact.approve.now");
-            NativeButton button = button("enactment-approve", approve, () -> enactments.approve(actor, id));
+            NativeButton button = offer("enactment-approve", approve, () -> enactments.approve(actor, id));
             button.addClassName("primary");
             acts.add(Words.muted(getTranslation("enact.approve.hint")), new Paragraph(button));
         } else {
@@ -152,7 +152,7 @@ class Proposal extends Div {
             acts.add(why);
         }
         if (List.of(enactment.proposer(), draft.draft().editor()).contains(actor.personId())) {
-            acts.add(new Paragraph(button(
+            acts.add(new Paragraph(offer(
                     "enactment-withdraw", getTranslation("enact.withdraw"), () -> enactments.withdraw(actor, id))));
         }
         if (bar.filter(why -> why.code().equals("enactment.same-person")).isEmpty()) {
@@ -183,7 +183,7 @@ class Proposal extends Div {
         return new Div(reason, button);
     }
 
-    private NativeButton button(String id, String text, Runnable act) {
+    private NativeButton offer(String id, String text, Runnable act) {
         NativeButton button = new NativeButton(text, click -> acting.accept(act));
         button.setId(id);
         button.addClassName("action");
