@@ -18,7 +18,7 @@ import org.operaton.bpm.model.xml.instance.DomElement;
  * @param aggregation of COLLECT: SUM, MIN, MAX, COUNT or empty
  * @param literal the expression, if it is decided by one; the only output is then its result
  */
-record Decision(
+public record Decision(
         String id,
         Set<String> required,
         String policy,
@@ -29,14 +29,22 @@ record Decision(
         Optional<Expression> literal) {
 
     /** A column of questions: what is asked, and the name that records give it. */
-    record Input(String id, String label, Expression expression, String type) {}
+    public record Input(String id, String label, Expression expression, String type) {}
 
-    record Output(String id, String name) {}
+    public record Output(String id, String name) {}
 
-    record Row(String id, List<Expression> conditions, List<Expression> answers) {}
+    public record Row(String id, List<Expression> conditions, List<Expression> answers) {}
+
+    /** As records name an input: by its label, unless it has none of its own. */
+    public String recordedName(Input input) {
+        long sameLabel = inputs.stream()
+                .filter(other -> other.label().equals(input.label()))
+                .count();
+        return input.label().isEmpty() || sameLabel > 1 ? input.id() : input.label();
+    }
 
     /** Decisions by id. */
-    static Map<String, Decision> read(byte[] dmn) {
+    public static Map<String, Decision> read(byte[] dmn) {
         DomElement root = Dmn.readModelFromStream(new ByteArrayInputStream(dmn))
                 .getDocument()
                 .getRootElement();

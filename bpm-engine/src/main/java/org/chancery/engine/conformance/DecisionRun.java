@@ -11,18 +11,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Evaluates a decision again, from the inputs that a record tells (DMN 1.3 chapter 8.2.11, hit policies). */
-final class DecisionRun {
+public final class DecisionRun {
 
     /** A row that applies, with its answers by name. */
-    record Hit(String row, Map<String, Truth> answers) {}
+    public record Hit(String row, Map<String, Truth> answers) {}
 
     /**
      * @param hits rows that apply, as far as known
      * @param doubtful ids of rows of which it is not known whether they apply
      * @param missing names of inputs that were asked for and are withheld
      */
-    record Outcome(List<Hit> hits, Set<String> doubtful, Set<String> missing, String reason) {
-        boolean known() {
+    public record Outcome(List<Hit> hits, Set<String> doubtful, Set<String> missing, String reason) {
+        public boolean known() {
             return reason.isEmpty();
         }
     }
@@ -33,14 +33,14 @@ final class DecisionRun {
     private final Facts facts;
 
     /** @param inputs value or reason by id of the input column */
-    DecisionRun(Feel feel, Decision decision, Map<String, Truth> inputs, Facts facts) {
+    public DecisionRun(Feel feel, Decision decision, Map<String, Truth> inputs, Facts facts) {
         this.feel = feel;
         this.decision = decision;
         this.inputs = inputs;
         this.facts = facts;
     }
 
-    Outcome run() {
+    public Outcome run() {
         if (decision.literal().isPresent()) {
             Truth result = feelOnly(decision.literal().get(), text -> feel.evaluate(text, facts));
             String name = decision.outputs().getFirst().name();
@@ -115,7 +115,7 @@ final class DecisionRun {
     }
 
     /** What the decision answers under one name: the aggregate, the only answer, or all of them. */
-    Truth answer(Outcome outcome, String name) {
+    public Truth answer(Outcome outcome, String name) {
         List<Truth> all = outcome.hits().stream()
                 .flatMap(hit -> Stream.ofNullable(hit.answers().get(name)))
                 .toList();
@@ -135,7 +135,7 @@ final class DecisionRun {
      * What decisions that come after this one in the same evaluation get to know of it. Where no row answers, they read
      * whatever had the output's name before.
      */
-    Map<String, Truth> passedOn(Outcome outcome) {
+    public Map<String, Truth> passedOn(Outcome outcome) {
         Map<String, Truth> answers = new HashMap<>();
         decision.outputs().stream().map(Decision.Output::name).forEach(name -> {
             if (!outcome.known()) {

@@ -5,10 +5,10 @@ package org.chancery.engine.conformance;
  *
  * @param language as the model names it; empty for the default, which is FEEL in DMN and JUEL in BPMN
  */
-record Expression(String text, String language) {
+public record Expression(String text, String language) {
 
     /** FEEL by name, or by the address that DMN gives it. */
-    boolean isFeel() {
+    public boolean isFeel() {
         return language.equalsIgnoreCase("feel") || language.contains("/FEEL/") || language.endsWith("feel");
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  * @param values those that were told
  * @param withheld whether a fact of this name, if there is one, is kept from the public
  */
-record Facts(Map<String, Object> values, Predicate<String> withheld) {
+public record Facts(Map<String, Object> values, Predicate<String> withheld) {
 
     static Facts of(Map<String, Object> values, Set<String> open) {
         return new Facts(values, name -> !open.contains(name) && !values.containsKey(name));

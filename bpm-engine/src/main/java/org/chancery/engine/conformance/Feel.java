@@ -24,7 +24,7 @@ import org.camunda.feel.syntaxtree.Ref;
  * computed of the same values lately is not computed again: the rows of a table ask the same of every case. What is not
  * {@linkplain PlainFeel plain} is in a language that this judge does not compute. Not for several threads at once.
  */
-final class Feel {
+public final class Feel {
 
     private static final FeelEngineApi ENGINE = FeelEngineBuilder.forJava().build();
     private static final String INPUT = "cellInput";
@@ -57,7 +57,7 @@ final class Feel {
     private final Map<String, Optional<Parsed>> tests = new Lately<>(REMEMBERED);
 
     /** A condition or computed text of a BPMN model, where JUEL is the language unless another is named. */
-    Truth evaluate(Expression expression, Facts facts) {
+    public Truth evaluate(Expression expression, Facts facts) {
         if (expression.isFeel()) {
             return evaluate(expression.text(), facts);
         }

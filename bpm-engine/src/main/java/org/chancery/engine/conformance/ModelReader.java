@@ -24,7 +24,7 @@ import org.operaton.bpm.model.bpmn.Bpmn;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
 /** Reads the processes of a BPMN file. */
-final class ModelReader {
+public final class ModelReader {
 
     private static final Map<String, Kind> KINDS = Map.ofEntries(
             Map.entry("subProcess", Kind.SUBPROCESS),
@@ -59,9 +59,18 @@ final class ModelReader {
 
     /** Processes by key. */
     static Map<String, ProcessModel> read(byte[] bpmn) {
-        DomElement root = Bpmn.readModelFromStream(new ByteArrayInputStream(bpmn))
+        return read(root(bpmn));
+    }
+
+    /** @throws org.operaton.bpm.model.xml.ModelException if it is no BPMN */
+    public static DomElement root(byte[] bpmn) {
+        return Bpmn.readModelFromStream(new ByteArrayInputStream(bpmn))
                 .getDocument()
                 .getRootElement();
+    }
+
+    /** Processes by key. */
+    public static Map<String, ProcessModel> read(DomElement root) {
         Map<String, ProcessModel> processes = new HashMap<>();
         children(root, "process").forEach(process -> {
             ProcessModel model = new ModelReader().process(process);

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param waitsBefore whether the engine may pause before it is begun (asynchronous continuation)
  * @param waitsAfter likewise after it has ended
  */
-record Node(
+public record Node(
         String id,
         Kind kind,
         String parent,
@@ -31,7 +31,7 @@ record Node(
         String called,
         Binding binding) {
 
-    enum Kind {
+    public enum Kind {
         PROCESS,
         SUBPROCESS,
         EVENT_SUBPROCESS,
@@ -52,7 +52,7 @@ record Node(
         OTHER
     }
 
-    enum Trigger {
+    public enum Trigger {
         NONE,
         TIMER,
         MESSAGE,
@@ -67,14 +67,14 @@ record Node(
     }
 
     /** A sequence flow. */
-    record Flow(String id, String source, String target, Optional<Expression> condition) {}
+    public record Flow(String id, String source, String target, Optional<Expression> condition) {}
 
     /**
      * What an event waits for or tells.
      *
      * @param detail of a timer its ISO 8601 text, of a link its name, of a compensation the activity it names
      */
-    record Event(Trigger trigger, String detail, Optional<Expression> condition, boolean interrupting) {
+    public record Event(Trigger trigger, String detail, Optional<Expression> condition, boolean interrupting) {
         static final Event NONE = new Event(Trigger.NONE, "", Optional.empty(), true);
     }
 
@@ -84,7 +84,7 @@ record Node(
      * @param cardinality how many; empty if there is one for each entry of a list
      * @param list the list's name, as written
      */
-    record Repetition(
+    public record Repetition(
             boolean sequential,
             Optional<Expression> cardinality,
             String list,
@@ -109,15 +109,15 @@ record Node(
     }
 
     /** Which decision a business rule task asks, and where its answer goes: variable to FEEL over decisionResult. */
-    record Ruling(String decision, String result, Map<String, Expression> outputs) {
+    public record Ruling(String decision, String result, Map<String, Expression> outputs) {
         static final Ruling NONE = new Ruling("", "", Map.of());
     }
 
-    boolean is(Kind... kinds) {
+    public boolean is(Kind... kinds) {
         return List.of(kinds).contains(kind);
     }
 
-    boolean triggeredBy(Trigger trigger) {
+    public boolean triggeredBy(Trigger trigger) {
         return event.trigger() == trigger;
     }
 
@@ -135,11 +135,11 @@ record Node(
     }
 
     /** A gateway that waits for more than one token. */
-    boolean isJoin() {
+    public boolean isJoin() {
         return is(Kind.PARALLEL, Kind.INCLUSIVE) && in.size() > 1;
     }
 
-    boolean isGateway() {
+    public boolean isGateway() {
         return is(Kind.EXCLUSIVE, Kind.PARALLEL, Kind.INCLUSIVE, Kind.EVENT_GATEWAY);
     }
 

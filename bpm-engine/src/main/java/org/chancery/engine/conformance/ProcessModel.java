@@ -18,12 +18,12 @@ import java.util.Set;
  * @param publicFacts names of the facts that records tell; others are withheld
  * @param retention for how long after its end a case's personal data have to be kept, if the model says so
  */
-record ProcessModel(Node process, Map<String, Node> nodes, Set<String> publicFacts, Optional<Duration> retention) {
+public record ProcessModel(Node process, Map<String, Node> nodes, Set<String> publicFacts, Optional<Duration> retention) {
 
     /** A node and the elements that a token would pass on its way there, itself left out. */
-    record Way(Node at, List<String> skipped) {}
+    public record Way(Node at, List<String> skipped) {}
 
-    Optional<Node> node(String id) {
+    public Optional<Node> node(String id) {
         return Optional.ofNullable(nodes.get(id));
     }
 
@@ -40,14 +40,14 @@ record ProcessModel(Node process, Map<String, Node> nodes, Set<String> publicFac
         return false;
     }
 
-    List<Node> within(Node scope) {
+    public List<Node> within(Node scope) {
         return nodes.values().stream()
                 .filter(node -> node.parent().equals(scope.id()))
                 .toList();
     }
 
     /** The start event that opens an event subprocess, or a process or subprocess that begins by itself. */
-    Optional<Node> start(Node scope) {
+    public Optional<Node> start(Node scope) {
         return within(scope).stream().filter(node -> node.is(Node.Kind.START)).findFirst();
     }
 
@@ -77,7 +77,7 @@ record ProcessModel(Node process, Map<String, Node> nodes, Set<String> publicFac
     }
 
     /** Where a link event leads to, or comes from. */
-    List<Node> links(Node link, Node.Kind kind) {
+    public List<Node> links(Node link, Node.Kind kind) {
         return nodes.values().stream()
                 .filter(node -> node.is(kind)
                         && node.triggeredBy(Node.Trigger.LINK)
@@ -90,7 +90,7 @@ record ProcessModel(Node process, Map<String, Node> nodes, Set<String> publicFac
      * Elements from which a token can reach this one, each with the shortest way: breadth first against the flows, from
      * interrupting boundary events to what they are attached to.
      */
-    Map<String, Way> waysTo(Node target) {
+    public Map<String, Way> waysTo(Node target) {
         Map<String, Way> ways = new LinkedHashMap<>();
         Deque<Way> open = new ArrayDeque<>();
         Set<String> seen = new HashSet<>(Set.of(target.id()));

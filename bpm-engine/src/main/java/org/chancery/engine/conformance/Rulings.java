@@ -182,10 +182,7 @@ final class Rulings {
     private Map<String, Truth> inputs(Step step, Decision decision, Map<String, Object> told, Facts facts) {
         Map<String, Truth> inputs = new HashMap<>();
         for (Decision.Input input : decision.inputs()) {
-            long sameLabel = decision.inputs().stream()
-                    .filter(other -> other.label().equals(input.label()))
-                    .count();
-            String name = input.label().isEmpty() || sameLabel > 1 ? input.id() : input.label();
+            String name = decision.recordedName(input);
             Truth computed = input.expression().text().isBlank()
                     ? Truth.unknown("language")
                     : feel.evaluate(input.expression(), facts);

@@ -9,9 +9,9 @@ import java.util.Set;
  * @param missing names of the withheld facts it asks for
  * @param reason code of why it could not be judged; empty if it could
  */
-record Truth(Object value, Set<String> missing, String reason) {
+public record Truth(Object value, Set<String> missing, String reason) {
 
-    static Truth of(Object value) {
+    public static Truth of(Object value) {
         return new Truth(value, Set.of(), "");
     }
 
@@ -23,7 +23,7 @@ record Truth(Object value, Set<String> missing, String reason) {
         return new Truth(null, Set.of(), reason);
     }
 
-    boolean known() {
+    public boolean known() {
         return reason.isEmpty();
     }
 

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Compares values as records hold them: numbers by value, whether written as number or text; {@code null} as text. */
-final class Values {
+public final class Values {
 
     /** Characters shown of a value. */
     private static final int LONGEST = 400;
 
     private Values() {}
 
-    static boolean same(Object left, Object right) {
+    public static boolean same(Object left, Object right) {
         if (left instanceof List<?> some && right instanceof List<?> others) {
             if (some.size() != others.size()) {
                 return false;
@@ -41,7 +41,7 @@ final class Values {
     }
 
     /** For words that are signed: not longer than anybody reads. */
-    static String show(Object value) {
+    public static String show(Object value) {
         String shown = switch (value) {
             case null -> "null";
             case BigDecimal decimal when Math.abs((long) decimal.scale()) > LONGEST -> decimal.toString();

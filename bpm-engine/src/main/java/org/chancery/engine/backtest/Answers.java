@@ -1,0 +1,187 @@
+package org.chancery.engine.backtest;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.Backtests.Assumption;
+import org.chancery.engine.Backtests.Reason;
+import org.chancery.engine.Cases.Status;
+import org.chancery.engine.Limits;
+import org.chancery.engine.backtest.Effect.Assigned;
+import org.chancery.engine.conformance.Node;
+
+/** What people, workers and works answer in a trial: what they answered in the case, or else what can be assumed. */
+final class Answers {
+
+    private static final Set<String> DUE = Set.of(Limits.PROMISED_DUE, Limits.STATUTORY_DUE);
+    private static final Duration MOMENT = Duration.ofSeconds(1);
+
+    private final Past past;
+    private final Plan own;
+    private final Course course;
+    private final Habits habits;
+    /** Names of the recorded values that people and workers have given so far. */
+    private final Set<String> given = new HashSet<>();
+
+    /** @param own the version under which the case was recorded */
+    Answers(Past past, Plan own, Course course, Habits habits) {
+        this.past = past;
+        this.own = own;
+        this.course = course;
+        this.habits = habits;
+        given.addAll(names(past.whole));
+    }
+
+    /** Whether the case's version asked the same at an element or flow of this id. */
+    boolean wasAsked(String id) {
+        return own.detail(id)
+                .map(Detail::question)
+                .equals(course.plan.detail(id).map(Detail::question));
+    }
+
+    /** The same visit in the case. */
+    Optional<Past.Visit> recorded(Node node, int nth) {
+        return wasAsked(node.id()) ? past.visit(node.id(), nth) : Optional.empty();
+    }
+
+    /** The application, as this start event's form would have taken it. */
+    List<Effect> application(Node start) {
+        Optional<Node> then = own.model().start(own.model().process());
+        return asAskedNow(past.whole.effects, own.detail(then.orElseThrow()), course.plan.detail(start));
+    }
+
+    /** How long a step is taken to last that the case never had. */
+    Duration assumed(Node node) {
+        course.askedHabits = true;
+        Optional<Duration> typical = habits.typical(node.id(), course.plan.detail(node));
+        Duration takes = typical.or(() -> course.plan.target(node))
+                .orElseThrow(() -> new Undecided(Reason.NO_DURATION, node.id()));
+        course.assumed.add(new Assumption(node.id(), takes, typical.isPresent()));
+        return takes;
+    }
+
+    /** What a visit does that ends now, mappings and decisions aside. */
+    List<Effect> at(Node node, int nth, Instant now) {
+        Detail detail = course.plan.detail(node);
+        Optional<Past.Visit> visit = recorded(node, nth).filter(Past.Visit::completed);
+        if (detail.listens() && (visit.isEmpty() || node.is(Node.Kind.RULE))) {
+            throw new Undecided(Reason.UNKNOWN_WORK, node.id());
+        }
+        if (node.is(Node.Kind.RULE) && !detail.asks()) {
+            return List.of();
+        }
+        List<Effect> effects = new ArrayList<>(
+                visit.isPresent() ? again(node, visit.get(), now) : unknown(detail.answers().stream()));
+        try {
+            switch (detail.work()) {
+                case "notify" -> {
+                    effects.removeIf(Effect.Stated.class::isInstance);
+                    effects.add(new Effect.Stated(Status.valueOf(detail.property("status"))));
+                }
+                case "startLegalClock" -> {
+                    effects.removeIf(Effect.ClockStarted.class::isInstance);
+                    effects.add(new Effect.ClockStarted(days(detail, "promised"), days(detail, "statutory")));
+                }
+                case "issue" -> {
+                    if (visit.isEmpty() || !own.detail(node).properties().equals(detail.properties())) {
+                        return unknown(Stream.of(detail.property("numberIn")));
+                    }
+                }
+                case "", "sendMessage" -> {}
+                default -> {
+                    if (visit.isEmpty()) {
+                        return asInOtherCases(node, detail);
+                    }
+                    requireSameGrounds(node, visit.get());
+                }
+            }
+        } catch (IllegalArgumentException noSuchStatusOrPeriod) {
+            throw new Undecided(Reason.STUCK, node.id());
+        }
+        return effects;
+    }
+
+    private static Limits.Days days(Detail detail, String property) {
+        return Limits.Days.working(Integer.parseInt(detail.property(property)));
+    }
+
+    private List<Effect> again(Node node, Past.Visit visit, Instant now) {
+        Detail then = own.detail(node);
+        List<Effect> effects = new ArrayList<>(visit.effects);
+        then.inputs().keySet().forEach(name -> removeFirst(effects, name));
+        then.outputs().keySet().forEach(name -> removeFirst(effects.reversed(), name));
+        if (effects.stream().anyMatch(Effect.ClockStarted.class::isInstance)) { // they are counted anew
+            effects.removeIf(effect ->
+                    effect instanceof Effect.Dated || effect instanceof Assigned set && DUE.contains(set.name()));
+        }
+        if (then.asks()) {
+            given.addAll(names(visit));
+        } else if (Duration.between(visit.end.orElseThrow().at(), now).abs().compareTo(MOMENT) >= 0) {
+            effects.replaceAll(effect -> atAnotherTime(effect, node));
+        }
+        return asAskedNow(effects, then, course.plan.detail(node));
+    }
+
+    /** A work may have counted a date from the day on which it ran. */
+    private static Effect atAnotherTime(Effect effect, Node node) {
+        return switch (effect) {
+            case Effect.Dated dates -> throw new Undecided(Reason.CLOCK, node.id());
+            case Assigned set when set.value() instanceof Instant -> new Assigned(set.name(), Variables.UNKNOWN, false);
+            default -> effect;
+        };
+    }
+
+    private static void removeFirst(List<Effect> effects, String name) {
+        effects.stream()
+                .filter(effect -> effect instanceof Assigned set && set.name().equals(name))
+                .findFirst()
+                .ifPresent(effects::remove);
+    }
+
+    /** Without the fields that are asked no more; those that are new are unknown. */
+    private static List<Effect> asAskedNow(List<Effect> recorded, Detail then, Detail now) {
+        List<Effect> effects = new ArrayList<>(recorded);
+        effects.removeIf(effect -> effect instanceof Assigned set
+                && then.answers().contains(set.name())
+                && !now.answers().contains(set.name()));
+        effects.addAll(unknown(now.answers().stream().filter(name -> !then.answers().contains(name))));
+        return effects;
+    }
+
+    private List<Effect> asInOtherCases(Node node, Detail detail) {
+        course.askedHabits = true;
+        return unknown(habits.onlySets(detail.work()).orElseThrow(() -> new Undecided(Reason.UNKNOWN_WORK, node.id()))
+                .stream());
+    }
+
+    /** A work that told the outcome summed up what had been answered: with an answer more or less it may tell another. */
+    private void requireSameGrounds(Node node, Past.Visit work) {
+        if (work.effects.stream().noneMatch(effect -> effect instanceof Effect.Stated said && said.isOutcome())) {
+            return;
+        }
+        Set<String> then = new HashSet<>(names(past.whole));
+        past.visits.forEach((element, visits) -> visits.stream()
+                .filter(visit -> visit.completed() && visit.lastLeaf() <= work.lastLeaf())
+                .filter(visit -> own.detail(element).filter(Detail::asks).isPresent())
+                .forEach(visit -> then.addAll(names(visit))));
+        if (!then.equals(given)) {
+            throw new Undecided(Reason.UNKNOWN_WORK, node.id());
+        }
+    }
+
+    private static List<String> names(Past.Visit visit) {
+        return visit.effects.stream()
+                .flatMap(effect -> effect instanceof Assigned set ? Stream.of(set.name()) : Stream.empty())
+                .toList();
+    }
+
+    private static List<Effect> unknown(Stream<String> names) {
+        return names.<Effect>map(name -> new Assigned(name, Variables.UNKNOWN, false))
+                .toList();
+    }
+}

@@ -1,0 +1,29 @@
+package org.chancery.engine.backtest;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.chancery.engine.casefile.CaseLeaves;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+
+/** Where in the ledger a case is told of. The database says no more than that; all else is read from the leaves. */
+public record CaseRecords(byte[] salt, String pseudonym, List<Long> leaves) {
+
+    /** @param rootId of the case's root process instance */
+    public static CaseRecords of(Connection connection, String number, String rootId) {
+        CaseLeaves leaves = new CaseLeaves(connection);
+        return new CaseRecords(
+                leaves.salt(rootId).orElseThrow(), leaves.pseudonym(rootId).orElseThrow(), leaves.of(number));
+    }
+
+    /** Its transitions, oldest first. */
+    List<Told> read(Ledger ledger, Function<Leaf, Optional<PrivatePart>> opening) {
+        return leaves.stream()
+                .map(ledger::leaf)
+                .flatMap(leaf -> Told.in(leaf, opening.apply(leaf), salt, pseudonym).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,101 @@
+package org.chancery.engine.backtest;
+
+import static org.chancery.engine.conformance.Dom.attribute;
+import static org.chancery.engine.conformance.Dom.child;
+import static org.chancery.engine.conformance.Dom.extension;
+import static org.chancery.engine.conformance.Dom.extensions;
+import static org.chancery.engine.conformance.Dom.text;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.chancery.engine.conformance.Expression;
+import org.operaton.bpm.model.xml.instance.DomElement;
+
+/**
+ * What a trial needs to know of an element or flow besides its place in the process.
+ *
+ * @param work name of the work that it calls; empty if none
+ * @param question the same for two elements whose answers can stand for each other
+ * @param asks whether it waits for a person, a worker or a message
+ * @param listens whether works run as its listeners
+ * @param answers the variables that its form, its worker or its message sets
+ * @param timer {@code timeDate}, {@code timeDuration}, {@code timeCycle} or empty
+ * @param watched the only variable whose changes its condition heeds; empty for all
+ */
+record Detail(
+        String work,
+        String question,
+        boolean asks,
+        boolean listens,
+        Set<String> answers,
+        Map<String, String> properties,
+        Map<String, Expression> inputs,
+        Map<String, Expression> outputs,
+        String timer,
+        String watched) {
+
+    /** @param forms by key, the variables that each sets */
+    static Detail of(DomElement at, Map<String, Set<String>> forms) {
+        DomElement event = at.getChildElements().stream()
+                .filter(child -> child.getLocalName().endsWith("EventDefinition"))
+                .findFirst()
+                .orElse(at);
+        Map<String, String> properties = new TreeMap<>();
+        extensions(at, "property").forEach(one -> properties.put(attribute(one, "name"), attribute(one, "value")));
+        String work = extension(event, "delegateExpression").replaceAll("[#${}\\s]", "");
+        String topic = extension(event, "topic");
+        List<String> listeners = Stream.concat(extensions(at, "executionListener"), extensions(at, "taskListener"))
+                .map(one -> attribute(one, "event") + attribute(one, "delegateExpression"))
+                .toList();
+        Set<String> answers = new HashSet<>(forms.getOrDefault(extension(at, "formRef"), Set.of()));
+        Stream.of(topic.isEmpty() ? "messageFields" : "workerResults")
+                .filter(list -> work.isEmpty() && properties.containsKey(list))
+                .flatMap(list -> Stream.of(properties.get(list).split("[,\\s]+")))
+                .forEach(answers::add);
+        String question = String.join(
+                " ",
+                at.getLocalName(),
+                event.getLocalName(),
+                work,
+                topic,
+                attribute(event, "messageRef") + attribute(event, "signalRef") + attribute(event, "errorRef"),
+                listeners.toString());
+        return new Detail(
+                work,
+                question,
+                !topic.isEmpty() || Set.of("userTask", "receiveTask").contains(at.getLocalName()),
+                !listeners.isEmpty(),
+                answers,
+                properties,
+                mappings(at, "inputParameter"),
+                mappings(at, "outputParameter"),
+                Stream.of("timeDate", "timeDuration", "timeCycle")
+                        .filter(kind -> child(event, kind).isPresent())
+                        .findFirst()
+                        .orElse(""),
+                extension(event, "variableName"));
+    }
+
+    private static Map<String, Expression> mappings(DomElement at, String side) {
+        Map<String, Expression> mappings = new LinkedHashMap<>();
+        extensions(at, side).forEach(parameter -> {
+            Optional<DomElement> inner = parameter.getChildElements().stream().findFirst();
+            // a list or a map passes for a language that nobody computes
+            String language = inner.map(
+                            one -> one.getLocalName().equals("script") ? attribute(one, "scriptFormat") : "list")
+                    .orElse("");
+            mappings.put(attribute(parameter, "name"), new Expression(text(parameter), language));
+        });
+        return mappings;
+    }
+
+    String property(String name) {
+        return properties.getOrDefault(name, "");
+    }
+}

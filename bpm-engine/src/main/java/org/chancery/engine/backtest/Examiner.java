@@ -1,0 +1,90 @@
+package org.chancery.engine.backtest;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.Backtests.Case;
+import org.chancery.engine.Backtests.Doubt;
+import org.chancery.engine.Backtests.Reason;
+import org.chancery.engine.Backtests.Verdict;
+import org.chancery.engine.Edition;
+import org.chancery.engine.backtest.Tally.Tried;
+
+/** Tries case after case: under its own version, under the one in force, and under the draft. For one thread. */
+final class Examiner {
+
+    private static final int MOST_VERSIONS = 16;
+
+    private final String service;
+    private final Plan inForce;
+    private final Plan draft;
+    private final Trial.Setting setting;
+    private final Map<String, Plan> versions = new HashMap<>();
+
+    Examiner(String service, Plan inForce, Plan draft, Trial.Setting setting) {
+        this.service = service;
+        this.inForce = inForce;
+        this.draft = draft;
+        this.setting = setting;
+    }
+
+    /** @param first whether it is tried for the first time, and has yet to add to the habits */
+    Tried examine(Filed filed, boolean first) {
+        Past past = new Past(service, filed.read());
+        if (past.byHand) {
+            return undecided(filed, new Doubt(Reason.BY_HAND, "", ""));
+        }
+        Optional<Doubt> doubt = Optional.empty();
+        for (int version : past.versions) {
+            Plan own = version(filed, version);
+            Course again = Trial.of(setting, past, own, own);
+            if (again.reproduces(past)) {
+                if (first) {
+                    setting.habits().learn(past, own);
+                }
+                Course before = own.hash.equals(inForce.hash) ? again : Trial.of(setting, past, own, inForce);
+                return compare(filed, past, own, before);
+            }
+            doubt = again.doubt.filter(why -> why.reason() == Reason.NOT_INTERPRETED);
+        }
+        Reason otherwise = past.migrated ? Reason.MIGRATED : Reason.NOT_REPRODUCED;
+        return undecided(filed, doubt.orElse(new Doubt(otherwise, "", "")));
+    }
+
+    private Tried compare(Filed filed, Past past, Plan own, Course before) {
+        if (before.doubt.isPresent()) {
+            Case one = undecided(filed, before.doubt.get()).of();
+            return new Tried(one, Optional.empty(), Set.of(), before.readWithheld, before.askedHabits);
+        }
+        Course after = Trial.of(setting, past, own, draft);
+        Comparison both =
+                new Comparison(before, after, own.model().publicFacts(), past.whole.begin.at(), setting.now());
+        Optional<Doubt> doubt = after.doubt;
+        if (doubt.isEmpty() && !past.hasEnded() && both.differences().isEmpty()) {
+            doubt = Optional.of(new Doubt(Reason.OPEN, "", ""));
+        }
+        Verdict verdict = doubt.isPresent() ? Verdict.UNDECIDED : past.hasEnded() ? both.verdict() : Verdict.CHANGED;
+        return new Tried(
+                new Case(filed.number(), filed.at(), verdict, both.differences(), doubt),
+                both.longer(),
+                after.assumed,
+                before.readWithheld || after.readWithheld,
+                before.askedHabits || after.askedHabits);
+    }
+
+    private static Tried undecided(Filed filed, Doubt doubt) {
+        Case one = new Case(filed.number(), filed.at(), Verdict.UNDECIDED, List.of(), Optional.of(doubt));
+        return new Tried(one, Optional.empty(), Set.of(), false, false);
+    }
+
+    private Plan version(Filed filed, int version) {
+        if (versions.size() > MOST_VERSIONS) {
+            versions.clear();
+        }
+        return versions.computeIfAbsent(
+                filed.shard().name() + ":" + version,
+                key -> new Plan(service, filed.shard().models().files(new Edition.Deployed(service, version))));
+    }
+}

@@ -1,0 +1,415 @@
+package org.chancery.engine.backtest;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.Backtests.Reason;
+import org.chancery.engine.Cases.Status;
+import org.chancery.engine.Counting;
+import org.chancery.engine.Limits;
+import org.chancery.engine.backtest.Effect.Assigned;
+import org.chancery.engine.conformance.Feel;
+import org.chancery.engine.conformance.Node;
+import org.chancery.engine.conformance.Node.Flow;
+import org.chancery.engine.conformance.Node.Kind;
+import org.chancery.engine.conformance.Node.Trigger;
+
+/** Plays one past case under one plan (BPMN 2.0 chapter 13, and where the engine departs from it, as the engine does). */
+final class Trial {
+
+    /** @param now up to which an open case is played */
+    record Setting(Feel feel, Optional<Counting> counting, Habits habits, Instant now) {}
+
+    /** A condition for which a token waits. */
+    private record Watch(Token of, Node event, Runnable act) {}
+
+    /** How many tokens a scope may hold; what splits without end gets there soon. */
+    private static final int MOST_TOKENS = 500;
+
+    private final Plan plan;
+    private final Past past;
+    private final Instant horizon;
+    private final Course course;
+    private final Answers answers;
+    private final Computer computer;
+    private final Agenda agenda;
+    private final Token root;
+    private final Map<String, Integer> visited = new HashMap<>();
+    private final List<Watch> watches = new ArrayList<>();
+    private final Set<String> changed = new HashSet<>();
+
+    private Trial(Setting setting, Past past, Plan own, Plan plan) {
+        this.plan = plan;
+        this.past = past;
+        horizon = setting.now();
+        course = new Course(plan, new Clocks(setting.counting()));
+        answers = new Answers(past, own, course, setting.habits());
+        computer = new Computer(setting.feel(), plan);
+        agenda = new Agenda(past.whole.begin.at());
+        root = new Token(plan.model().process(), new Variables(name -> course.readWithheld = true));
+    }
+
+    /** @param own the version under which the case was recorded */
+    static Course of(Setting setting, Past past, Plan own, Plan plan) {
+        Trial trial = new Trial(setting, past, own, plan);
+        try {
+            trial.play();
+        } catch (Undecided stopped) {
+            trial.course.doubt = Optional.of(stopped.doubt);
+        }
+        return trial.course;
+    }
+
+    private void play() {
+        requireSameListeners(root.node.id());
+        answers.application(open(root)).forEach(effect -> apply(effect, root));
+        past.clockActs.forEach(act -> agenda.at(act.at(), act.leaf(), root, () -> follow(course.clocks.apply(act))));
+        Optional<Instant> until = past.hasEnded() ? Optional.empty() : Optional.of(horizon);
+        while (!root.isGone() && (agenda.stepAtOnce() || joinInclusive(root) || agenda.advance(until))) {
+            heed();
+        }
+        if (!root.isGone() && past.hasEnded()) {
+            throw new Undecided(Reason.STUCK, root.within.getFirst().node.id());
+        }
+    }
+
+    /** Begins a process or subprocess. @return its start event */
+    private Node open(Token scope) {
+        List<Node> starts = plan.within(scope.node).stream()
+                .filter(node -> node.is(Kind.START) && node.triggeredBy(Trigger.NONE))
+                .toList();
+        for (Node node : plan.within(scope.node)) {
+            if (node.is(Kind.EVENT_SUBPROCESS)) {
+                throw new Undecided(Reason.NOT_INTERPRETED, node.id());
+            }
+        }
+        if (starts.size() != 1) {
+            throw new Undecided(Reason.NOT_INTERPRETED, scope.node.id());
+        }
+        send(starts.getFirst(), scope);
+        return starts.getFirst();
+    }
+
+    private void send(Node to, Token scope) {
+        computer.spend(1 + scope.within.size(), to.id());
+        if (scope.within.size() > MOST_TOKENS) {
+            throw new Undecided(Reason.STUCK, to.id());
+        }
+        Token token = new Token(to, scope);
+        agenda.first(token, () -> arrive(token));
+    }
+
+    private void arrive(Token token) {
+        Node node = token.node;
+        if (node.is(Kind.CALL, Kind.OTHER) || node.repetition().isPresent()) {
+            throw new Undecided(Reason.NOT_INTERPRETED, node.id());
+        }
+        token.nth = visited.merge(node.id(), 1, Integer::sum) - 1;
+        plan.detail(node).inputs().forEach((name, expression) -> token.variables.setHere(
+                new Assigned(name, computer.value(expression, token.variables, node.id()), false)));
+        for (Node boundary : plan.boundaries(node)) {
+            await(boundary, token, () -> happen(boundary, token, boundary.event().interrupting()));
+        }
+        if (!token.isGone()) {
+            work(token);
+        }
+    }
+
+    private void work(Token token) {
+        Node node = token.node;
+        switch (node.kind()) {
+            case SUBPROCESS -> open(token);
+            case PARALLEL -> joinParallel(token);
+            case INCLUSIVE -> {
+                token.joining = node.isJoin();
+                if (!token.joining) {
+                    complete(token);
+                }
+            }
+            case EVENT_GATEWAY -> {
+                for (Flow flow : node.out()) {
+                    Node event = plan.node(flow.target());
+                    await(event, token, () -> happen(event, token, true));
+                }
+            }
+            case CATCH -> {
+                switch (node.event().trigger()) {
+                    case TIMER, CONDITION -> await(node, token, () -> complete(token));
+                    case LINK -> complete(token);
+                    default -> ask(token);
+                }
+            }
+            case THROW, END -> tell(token);
+            default -> {
+                if (plan.detail(node).asks()) {
+                    ask(token);
+                } else {
+                    complete(token);
+                }
+            }
+        }
+    }
+
+    private void tell(Token token) {
+        Token scope = token.scope.orElseThrow();
+        switch (token.node.event().trigger()) {
+            case NONE, MESSAGE -> {
+                if (plan.detail(token.node).asks()) {
+                    ask(token);
+                } else {
+                    complete(token);
+                }
+            }
+            case TERMINATE -> {
+                scope.within.stream().filter(other -> other != token).toList().forEach(Token::remove);
+                complete(token);
+            }
+            case LINK -> {
+                token.remove();
+                send(
+                        plan.model().links(token.node, Kind.CATCH).stream()
+                                .findFirst()
+                                .orElseThrow(() -> new Undecided(Reason.STUCK, token.node.id())),
+                        scope);
+            }
+            default -> throw new Undecided(Reason.NOT_INTERPRETED, token.node.id());
+        }
+    }
+
+    /** Waits for an answer as long as it took. */
+    private void ask(Token token) {
+        Optional<Past.Visit> visit = answers.recorded(token.node, token.nth);
+        if (visit.isEmpty()) {
+            agenda.at(agenda.now().plus(answers.assumed(token.node)), Agenda.LAST, token, () -> complete(token));
+        } else if (visit.get().completed()) {
+            Instant answered = agenda.now().plus(visit.get().took(horizon));
+            agenda.at(answered, visit.get().lastLeaf(), token, () -> complete(token));
+        } else {
+            outwait(token, visit.get(), token.node);
+        }
+    }
+
+    /** Nothing came while the case waited; nobody knows what would have come after that. */
+    private void outwait(Token token, Past.Visit visit, Node awaited) {
+        agenda.at(agenda.now().plus(visit.took(horizon)).plusMillis(1), Agenda.LAST, token, () -> {
+            throw new Undecided(Reason.NOT_ANSWERED, awaited.id());
+        });
+    }
+
+    private void await(Node event, Token token, Runnable act) {
+        if (token.isGone()) {
+            return;
+        }
+        switch (event.event().trigger()) {
+            case TIMER ->
+                agenda.timer(
+                        computer.due(event, token.variables, agenda.now()),
+                        Computer.variable(event.event().detail()).orElse(""),
+                        token,
+                        act);
+            case CONDITION -> {
+                if (!event.event().interrupting() || event.event().condition().isEmpty()) {
+                    throw new Undecided(Reason.NOT_INTERPRETED, event.id());
+                }
+                Watch watch = new Watch(token, event, act);
+                watches.add(watch);
+                look(watch);
+            }
+            case MESSAGE, SIGNAL, ERROR -> awaitFromOutside(event, token, act);
+            case COMPENSATION, ESCALATION, CANCEL -> {} // what would throw these is not interpreted
+            default -> throw new Undecided(Reason.NOT_INTERPRETED, event.id());
+        }
+    }
+
+    /** It comes as long after the token as it did. */
+    private void awaitFromOutside(Node event, Token token, Runnable act) {
+        Past.Visit stay = answers.recorded(token.node, token.nth)
+                .filter(visit -> answers.wasAsked(event.id()))
+                .orElseThrow(() -> new Undecided(Reason.NOT_ANSWERED, event.id()));
+        for (Past.Visit came : past.at(event.id())) {
+            if (came.begin.leaf() > stay.begin.leaf() && came.begin.leaf() <= stay.lastLeaf()) {
+                Duration after = Duration.between(stay.begin.at(), came.begin.at());
+                agenda.at(agenda.now().plus(after), came.begin.leaf(), token, act);
+            }
+        }
+        if (token.node.is(Kind.EVENT_GATEWAY)) {
+            outwait(token, stay, event);
+        }
+    }
+
+    private void happen(Node event, Token waiting, boolean interrupts) {
+        Token token = new Token(event, waiting.scope.orElseThrow());
+        token.nth = visited.merge(event.id(), 1, Integer::sum) - 1;
+        if (interrupts) {
+            waiting.remove();
+        }
+        agenda.first(token, () -> complete(token));
+    }
+
+    /** Conditions are looked at again when a variable has changed. */
+    private void heed() {
+        if (changed.isEmpty()) {
+            return;
+        }
+        watches.removeIf(watch -> watch.of().isGone());
+        List<Watch> concerned = watches.stream()
+                .filter(watch -> {
+                    String watched = plan.detail(watch.event()).watched();
+                    return watched.isEmpty() || changed.contains(watched);
+                })
+                .toList();
+        changed.clear();
+        concerned.forEach(this::look);
+    }
+
+    private void look(Watch watch) {
+        Node event = watch.event();
+        if (!watch.of().isGone()
+                && computer.holds(event.event().condition().orElseThrow(), watch.of().variables, event.id())) {
+            watch.act().run();
+        }
+    }
+
+    /** The engine counts tokens, not the flows by which they came. */
+    private void joinParallel(Token token) {
+        token.joining = true;
+        if (waitingWith(token).size() >= token.node.in().size()) {
+            merge(token);
+        }
+    }
+
+    /** @return whether one went on, since no other token can come to it any more */
+    private boolean joinInclusive(Token scope) {
+        for (Token token : scope.within) {
+            boolean ready = token.joining
+                    && token.node.is(Kind.INCLUSIVE)
+                    && scope.within.stream()
+                            .noneMatch(other -> other.node != token.node && plan.leads(other.node, token.node));
+            if (ready) {
+                merge(token);
+                return true;
+            }
+            if (joinInclusive(token)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static List<Token> waitingWith(Token token) {
+        return token.scope.orElseThrow().within.stream()
+                .filter(other -> other.joining && other.node == token.node)
+                .toList();
+    }
+
+    private void merge(Token token) {
+        waitingWith(token).stream().filter(other -> other != token).forEach(Token::remove);
+        complete(token);
+    }
+
+    private void complete(Token token) {
+        Node node = token.node;
+        Token scope = token.scope.orElseThrow();
+        answers.at(node, token.nth, agenda.now()).forEach(effect -> apply(effect, token));
+        if (node.is(Kind.RULE) && !plan.detail(node).asks()) {
+            decide(token);
+        }
+        plan.detail(node).outputs().forEach((name, expression) -> apply(
+                new Assigned(name, computer.value(expression, token.variables, node.id()), false), scope));
+        if (Course.counts(node)) {
+            course.steps.merge(node.id(), 1, Integer::sum);
+        }
+        List<Flow> taken = taken(node, scope.variables);
+        token.remove();
+        for (Flow flow : taken.reversed()) {
+            requireSameListeners(flow.id());
+            if (Course.chooses(node)) {
+                course.branches.merge(flow.id(), 1, Integer::sum);
+            }
+            send(plan.node(flow.target()), scope);
+        }
+        if (scope.within.isEmpty()) {
+            agenda.first(scope, scope == root ? this::end : () -> complete(scope));
+        }
+    }
+
+    /** What a listener of a flow or of the process did, the records tell with the visit before it. */
+    private void requireSameListeners(String id) {
+        if (plan.detail(id).filter(Detail::listens).isPresent() && !answers.wasAsked(id)) {
+            throw new Undecided(Reason.UNKNOWN_WORK, id);
+        }
+    }
+
+    private void decide(Token token) {
+        List<Map<String, Object>> result =
+                computer.decide(token.node, token.variables, course.decisions).result();
+        token.variables.setHere(new Assigned("decisionResult", result, false));
+        String variable = token.node.ruling().result();
+        if (!variable.isEmpty()) {
+            List<Object> entries = new ArrayList<>();
+            result.forEach(row -> entries.addAll(row.values()));
+            if (entries.size() > 1) {
+                throw new Undecided(Reason.STUCK, token.node.id());
+            }
+            apply(new Assigned(variable, entries.isEmpty() ? null : entries.getFirst(), false), token);
+        }
+    }
+
+    private List<Flow> taken(Node node, Variables variables) {
+        List<Flow> taken = new ArrayList<>();
+        for (Flow flow : node.out()) {
+            boolean open = node.is(Kind.PARALLEL)
+                    || !flow.id().equals(node.fallback())
+                            && flow.condition()
+                                    .map(condition -> computer.holds(condition, variables, node.id()))
+                                    .orElse(true);
+            if (open) {
+                taken.add(flow);
+                if (node.is(Kind.EXCLUSIVE)) {
+                    break;
+                }
+            }
+        }
+        if (taken.isEmpty() && !node.out().isEmpty()) {
+            taken.add(node.out().stream()
+                    .filter(flow -> flow.id().equals(node.fallback()))
+                    .findFirst()
+                    .orElseThrow(() -> new Undecided(Reason.STUCK, node.id())));
+        }
+        return taken;
+    }
+
+    private void apply(Effect effect, Token at) {
+        switch (effect) {
+            case Assigned variable -> {
+                at.variables.set(variable);
+                changed.add(variable.name());
+            }
+            case Effect.Stated said -> course.status = said.status();
+            case Effect.ClockStarted limits -> follow(course.clocks.start(limits, agenda.now()));
+            case Effect.Dated dates -> course.clocks.begin(dates, agenda.now());
+        }
+    }
+
+    private void follow(Effect.Dated dates) {
+        apply(new Assigned(Limits.PROMISED_DUE, dates.promised(), false), root);
+        apply(new Assigned(Limits.STATUTORY_DUE, dates.statutory(), false), root);
+        agenda.move(Limits.PROMISED_DUE, dates.promised());
+        agenda.move(Limits.STATUTORY_DUE, dates.statutory());
+    }
+
+    /** A model that says nothing of its outcome has done what was applied for. */
+    private void end() {
+        root.remove();
+        course.ended = Optional.of(agenda.now());
+        if (!new Effect.Stated(course.status).isOutcome()) {
+            course.status = Status.GRANTED;
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package org.chancery.engine.backtest;
+
+import org.chancery.engine.Backtests.Doubt;
+import org.chancery.engine.Backtests.Reason;
+
+/** Ends a trial where its way cannot be told. */
+final class Undecided extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    final transient Doubt doubt;
+
+    Undecided(Reason reason, String element) {
+        this(reason, element, "");
+    }
+
+    Undecided(Reason reason, String element, String fact) {
+        super(reason.name(), null, false, false);
+        doubt = new Doubt(reason, element, fact);
+    }
+}
