@@ -55,6 +55,13 @@ public interface Cases {
     Receipt receipt(Actor actor, String caseNumber, long leaf);
 
     /**
+     * Evaluates the decisions of one of the case's records again, in the order in which they were made. Nothing is written.
+     *
+     * @throws EngineException.NotFound if the case has no record there
+     */
+    List<Rerun> rerun(Actor actor, String caseNumber, long leaf);
+
+    /**
      * The whole case to be handed to others: receipts of all its records with the values that its forms ask for and
      * this person may see; personal fields and whatever else records withhold stay withheld, their places proven.
      */

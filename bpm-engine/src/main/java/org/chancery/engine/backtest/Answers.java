@@ -85,7 +85,10 @@ final class Answers {
                 }
                 case "startLegalClock" -> {
                     effects.removeIf(Effect.ClockStarted.class::isInstance);
-                    effects.add(new Effect.ClockStarted(days(detail, "promised"), days(detail, "statutory")));
+                    if (course.clocks.ran.isEmpty()) { // a case that comes here again gains no time
+                        effects.addAll(0, unknown(Stream.of("calendarProvisional")));
+                        effects.add(new Effect.ClockStarted(days(detail, "promised"), days(detail, "statutory")));
+                    }
                 }
                 case "issue" -> {
                     if (visit.isEmpty() || !own.detail(node).properties().equals(detail.properties())) {

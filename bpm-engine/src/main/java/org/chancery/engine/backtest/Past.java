@@ -105,13 +105,13 @@ final class Past {
             case "decision" -> decisions.add(told);
             case "variable" -> told.assigned().forEach(this::add);
             case "status" -> {
-                status = Status.valueOf(told.text("status"));
+                status = Status.valueOf(told.fact("status"));
                 add(new Effect.Stated(status));
             }
             case "clock-started" -> add(new Effect.ClockStarted(days(told, "promised"), days(told, "statutory")));
             case "deadlines" -> {
                 dates = Optional.of(new Effect.Dated(
-                        Instant.parse(told.text("promised")), Instant.parse(told.text("statutory"))));
+                        Instant.parse(told.fact("promised")), Instant.parse(told.fact("statutory"))));
                 add(dates.get());
             }
             default -> {

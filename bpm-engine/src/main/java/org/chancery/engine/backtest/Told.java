@@ -82,6 +82,10 @@ record Told(long leaf, Instant at, int version, JsonNode members, Map<String, St
         return members.path(member).asText();
     }
 
+    String fact(String name) {
+        return members.path("facts").path(name).asText();
+    }
+
     /** Names of what it commits to. */
     List<String> committed() {
         return members.path("set").propertyStream().map(Map.Entry::getKey).toList();

@@ -9,6 +9,9 @@ import java.util.function.BiFunction;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Rerun;
+import org.chancery.engine.backtest.CaseRecords;
+import org.chancery.engine.backtest.Reruns;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseLeaves;
 import org.chancery.engine.casefile.CaseTable;
@@ -30,6 +33,7 @@ final class CaseDesk implements Cases {
     private final CaseTrail trail;
     private final CaseReceipts receipts;
     private final CasePast past;
+    private final Reruns reruns;
 
     CaseDesk(
             Transactions transactions,
@@ -39,7 +43,8 @@ final class CaseDesk implements Cases {
             CasePosition position,
             CaseTrail trail,
             CaseReceipts receipts,
-            CasePast past) {
+            CasePast past,
+            Reruns reruns) {
         this.transactions = transactions;
         this.start = start;
         this.rights = rights;
@@ -48,6 +53,7 @@ final class CaseDesk implements Cases {
         this.trail = trail;
         this.receipts = receipts;
         this.past = past;
+        this.reruns = reruns;
     }
 
     @Override
@@ -129,6 +135,16 @@ final class CaseDesk implements Cases {
             return Seen.of(connection, file, sight);
         }));
         return receipts.shown(seen.salt(), seen.sight(), leaf);
+    }
+
+    @Override
+    public List<Rerun> rerun(Actor actor, String caseNumber, long leaf) {
+        Map.Entry<CaseRecords, Sight> seen =
+                transactions.run(connection -> seen(connection, actor, caseNumber, (file, sight) -> {
+                    requireLeaf(connection, file, leaf);
+                    return Map.entry(CaseRecords.of(connection, file.number(), file.rootId()), sight);
+                }));
+        return reruns.of(seen.getKey(), leaf, seen.getValue());
     }
 
     @Override

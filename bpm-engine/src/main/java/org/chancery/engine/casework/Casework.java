@@ -22,6 +22,7 @@ import org.chancery.engine.Tasks;
 import org.chancery.engine.Work;
 import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
+import org.chancery.engine.backtest.Reruns;
 import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.cluster.Desks;
@@ -205,7 +206,8 @@ public final class Casework {
                 new CasePosition(engine, models.files()),
                 new CaseTrail(ledger, models.files(), opening),
                 new CaseReceipts(ledger, models.files(), keys, opening),
-                new CasePast(ledger, opening, models.files(), fields));
+                new CasePast(ledger, opening, models.files(), fields),
+                new Reruns(transactions, ledger, opening));
         TaskDesk tasks = new TaskDesk(transactions, engine, models, keys, input);
         CarryingOut carrying = new CarryingOut(transactions, keys, config.clock());
         LedgerRecords ledgers = new LedgerRecords(transactions, ledger.sides(), config.clock());

@@ -14,6 +14,7 @@ import org.chancery.engine.Insights;
 import org.chancery.engine.Scenarios;
 import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
+import org.chancery.engine.backtest.BacktestDesk;
 import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.comparison.FileChanges;
@@ -83,7 +84,7 @@ record WorkbenchDesks(
     }
 
     private Backtests backtests() {
-        return (actor, files) -> Optional.empty(); // SKELETON
+        return new BacktestDesk(models, shard.copies(), config.counting(), config.clock());
     }
 
     private Enactments enactments(Scenarios scenarios) {

@@ -10,6 +10,7 @@ import org.chancery.engine.Cases;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Erasures;
 import org.chancery.engine.Models;
+import org.chancery.engine.Rerun;
 import org.chancery.engine.Restoration;
 import org.chancery.engine.Seals;
 import org.chancery.engine.Tasks;
@@ -125,6 +126,11 @@ public final class Clustered {
         @Override
         public Receipt receipt(Actor actor, String caseNumber, long leaf) {
             return own.receipt(actor, caseNumber, leaf);
+        }
+
+        @Override
+        public List<Rerun> rerun(Actor actor, String caseNumber, long leaf) {
+            return own.rerun(actor, caseNumber, leaf);
         }
 
         @Override

@@ -11,6 +11,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Rerun;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casework.OnceOnly;
 import org.chancery.engine.shard.OwnShard;
@@ -114,6 +115,11 @@ public record RoutedCases(RunningShards shards, Applicants applicants) implement
     @Override
     public Receipt receipt(Actor actor, String caseNumber, long leaf) {
         return shards.ofCase(caseNumber).cases().receipt(actor, caseNumber, leaf);
+    }
+
+    @Override
+    public List<Rerun> rerun(Actor actor, String caseNumber, long leaf) {
+        return shards.ofCase(caseNumber).cases().rerun(actor, caseNumber, leaf);
     }
 
     @Override

@@ -1,0 +1,291 @@
+package org.chancery.engine.backtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Backtests;
+import org.chancery.engine.Cases;
+import org.chancery.engine.Counting;
+import org.chancery.engine.Deadlines;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineNode;
+import org.chancery.engine.InMemoryLedger;
+import org.chancery.engine.Limits;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.Work;
+import org.chancery.engine.casefile.Transactions;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.image.Schema;
+import org.chancery.engine.trial.KeysInMemory;
+import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.ledger.Leaf;
+import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+
+/** The real engine, on a clock that jumps from one act to the next, and people who do what a script says. */
+final class SubsidyOffice implements AutoCloseable {
+
+    static final Actor APPLICANT = new Actor("p-applicant", "public", Set.of(Role.APPLICANT), Set.of());
+    static final Actor CLERK = new Actor("p-clerk", "amr", Set.of(Role.CLERK), Set.of("amr"));
+    static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Role.ANALYST), Set.of());
+    static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
+
+    /** @param minutes by element, how long whoever answers there takes */
+    record Script(int amount, int income, String finding, boolean bounces, Map<String, Integer> minutes) {
+
+        static Script of(int amount, String finding, int inspectionHours) {
+            return new Script(
+                    amount,
+                    4711,
+                    finding,
+                    false,
+                    Map.of("inspect", 60 * inspectionHours, "pay", 120, "enter", 180, "await", 60));
+        }
+
+        /** No two things happen in the same minute: which comes first then, the engine does not say. */
+        static Script drawn(Random random) {
+            return new Script(
+                    random.nextInt(4_000),
+                    random.nextInt(90_000),
+                    random.nextInt(4) == 0 ? "bad" : "good",
+                    random.nextInt(6) == 0,
+                    Map.of(
+                            "inspect", 60 * random.nextInt(100) + 7,
+                            "pay", 60 * random.nextInt(30) + 11,
+                            "enter", 60 * random.nextInt(30) + 13,
+                            "await", 60 * random.nextInt(45) + 17,
+                            "countersign", 240));
+        }
+    }
+
+    private record Act(Instant at, Runnable act) {}
+
+    final EngineNode engine;
+    final InMemoryLedger ledger = new InMemoryLedger();
+    private final EngineConfig.Database database;
+    private volatile Instant now = Instant.parse("2026-03-02T00:00:00Z");
+
+    SubsidyOffice(Path folder) {
+        database = new EngineConfig.Database.H2(folder);
+        Map<String, Work> works = Map.of("drop", context -> context.status(Cases.Status.WITHDRAWN));
+        ServiceBundle bundle =
+                new ServiceBundle(Subsidy.KEY, Subsidy.FILES.resources(), works, Optional.of(new EveryDay()));
+        engine = (EngineNode) EngineNode.start(
+                new EngineConfig(
+                        "engine-1", database, new Jumping(), List.of(bundle), Map.of(), false),
+                ledger,
+                new KeysInMemory());
+    }
+
+    /** As the node itself does: who may put a model in force is not what is tried here. */
+    void deploy(ModelFiles files) {
+        now = now.plusSeconds(1);
+        var deployment = operaton().getRepositoryService().createDeployment().name(Subsidy.KEY);
+        files.texts().forEach(deployment::addString);
+        deployment.deploy();
+    }
+
+    ProcessEngine operaton() {
+        return engine.processEngine();
+    }
+
+    Transactions transactions() {
+        return new Transactions((ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration());
+    }
+
+    PrivatePart opened(Leaf leaf) {
+        try (Connection connection = pastTheGate()) {
+            return PrivatePart.decode(leaf.privatePart(), Schema.load(connection));
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    void behindTheEngine(String update) throws SQLException {
+        try (Connection connection = pastTheGate();
+                Statement statement = connection.createStatement()) {
+            assertThat(statement.executeUpdate(update)).isOne();
+        }
+    }
+
+    private Connection pastTheGate() throws SQLException {
+        return TrialDatabase.connect(database);
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    /** Files at nine the next morning. */
+    String file(Script script) {
+        now = now.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(33));
+        return engine.cases()
+                .start(
+                        APPLICANT,
+                        Subsidy.KEY,
+                        Map.of("amount", script.amount(), "income", script.income()),
+                        UUID.randomUUID().toString());
+    }
+
+    String play(Script script) {
+        String number = file(script);
+        finish(number, script);
+        return number;
+    }
+
+    String instance(String number) {
+        return operaton()
+                .getRuntimeService()
+                .createProcessInstanceQuery()
+                .processInstanceBusinessKey(number)
+                .singleResult()
+                .getId();
+    }
+
+    void finish(String number, Script script) {
+        String instance = instance(number);
+        Map<String, Instant> since = new HashMap<>();
+        for (List<Act> acts = acts(instance, script, since); !acts.isEmpty(); acts = acts(instance, script, since)) {
+            Act next = Collections.min(acts, Comparator.comparing(Act::at));
+            now = next.at().isAfter(now) ? next.at() : now;
+            next.act().run();
+        }
+    }
+
+    private List<Act> acts(String instance, Script script, Map<String, Instant> since) {
+        List<Act> acts = new ArrayList<>();
+        var jobs = operaton().getManagementService();
+        jobs.createJobQuery().processInstanceId(instance).list().forEach(job -> acts.add(
+                new Act(job.getDuedate().toInstant(), () -> jobs.executeJob(job.getId()))));
+        Map<String, Runnable> waiting = new HashMap<>();
+        operaton().getTaskService().createTaskQuery().processInstanceId(instance).list().forEach(task -> waiting.put(
+                task.getTaskDefinitionKey(), () -> {
+                    engine.tasks().claim(CLERK, task.getId());
+                    boolean inspects = task.getTaskDefinitionKey().equals("inspect");
+                    engine.tasks().complete(CLERK, task.getId(), inspects ? Map.of("finding", script.finding()) : Map.of());
+                }));
+        var workers = operaton().getExternalTaskService();
+        workers.createExternalTaskQuery().processInstanceId(instance).list().forEach(task -> waiting.put("pay", () -> {
+            workers.lock(task.getId(), "worker", 60_000);
+            if (script.bounces()) {
+                workers.handleBpmnError(task.getId(), "worker", "bounce");
+            } else {
+                workers.complete(task.getId(), "worker");
+            }
+        }));
+        var runtime = operaton().getRuntimeService();
+        runtime.createEventSubscriptionQuery().processInstanceId(instance).list().forEach(message -> waiting.put(
+                "await", () -> runtime.messageEventReceived("receipt", message.getExecutionId())));
+        waiting.forEach((element, act) -> acts.add(new Act(
+                since.computeIfAbsent(element, first -> now)
+                        .plus(Duration.ofMinutes(script.minutes().get(element))),
+                act)));
+        return acts;
+    }
+
+    Backtests backtests() {
+        return engine.workbench().backtests();
+    }
+
+    /** Of the cases filed since then, open ones too, to its end. */
+    Backtests.Run backtest(ModelFiles files, Instant since) {
+        Backtests.Run run =
+                over(backtests().start(ANALYST, new Backtests.Order(Subsidy.KEY, files, since, 1_000, true)));
+        assertThat(run.state()).isEqualTo(Backtests.State.FINISHED);
+        return run;
+    }
+
+    Backtests.Run over(String run) {
+        long end = System.nanoTime() + Duration.ofSeconds(120).toNanos();
+        while (backtests().run(ANALYST, run).state() == Backtests.State.RUNNING) {
+            assertThat(System.nanoTime()).as("time spent waiting").isLessThan(end);
+            LockSupport.parkNanos(5_000_000);
+        }
+        return backtests().run(ANALYST, run);
+    }
+
+    @Override
+    public void close() {
+        engine.close();
+    }
+
+    private final class Jumping extends Clock {
+        @Override
+        public Instant instant() {
+            return now;
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return ZoneOffset.UTC;
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+            throw new UnsupportedOperationException("this clock speaks UTC");
+        }
+    }
+
+    /** Every day is a working day, and ends at five. */
+    private static final class EveryDay implements Counting {
+        @Override
+        public ZoneId zone() {
+            return ZoneOffset.UTC;
+        }
+
+        @Override
+        public LocalTime closing() {
+            return LocalTime.of(17, 0);
+        }
+
+        @Override
+        public Instant end(Instant from, Limits.Days days, List<Deadlines.Pause> pauses) {
+            return from.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(days.count()).plusHours(17));
+        }
+
+        @Override
+        public int left(Instant from, Limits.Days days, List<Deadlines.Pause> pauses, Instant now) {
+            return 0;
+        }
+
+        @Override
+        public Instant lastDays(Instant from, Instant end, int workingDays) {
+            return from;
+        }
+
+        @Override
+        public Excerpt calendar(Instant from, Instant end) {
+            return new Excerpt(List.of(), List.of(), Map.of(), false);
+        }
+
+        @Override
+        public SortedMap<Integer, Excerpt> years() {
+            return Collections.emptySortedMap();
+        }
+    }
+}
