@@ -41,6 +41,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/decisions.css")
 @StyleSheet("console/changes.css")
 @StyleSheet("console/case.css")
+@StyleSheet("console/backtest.css")
 @StyleSheet("console/duties.css")
 @StyleSheet("console/clock.css")
 @StyleSheet("console/pages.css")

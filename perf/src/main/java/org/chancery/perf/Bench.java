@@ -9,6 +9,7 @@ import org.chancery.perf.faults.FailoverBench;
 import org.chancery.perf.faults.FaultBench;
 import org.chancery.perf.faults.RollingBench;
 import org.chancery.perf.faults.SurviveBench;
+import org.chancery.perf.gate.BacktestBench;
 import org.chancery.perf.gate.GateBench;
 import org.chancery.perf.gate.RecordBench;
 import org.chancery.perf.history.HistoriesBench;
@@ -26,6 +27,7 @@ public final class Bench {
         String[] rest = arguments.length == 0 ? arguments : Arrays.copyOfRange(arguments, 1, arguments.length);
         switch (name) {
             case "gate" -> GateBench.run(rest);
+            case "backtest" -> BacktestBench.run(rest);
             case "records" -> RecordBench.run(rest);
             case "faults" -> FaultBench.run(rest);
             case "survive" -> SurviveBench.run(rest);
@@ -41,7 +43,7 @@ public final class Bench {
             case "ledger" -> LedgerBench.run(rest);
             default -> {
                 System.err.println("There is no bench '" + name
-                        + "'; there are: gate, records, faults, survive, failover, rolling, restart, cluster, shards,"
+                        + "'; there are: gate, backtest, records, faults, survive, failover, rolling, restart, cluster, shards,"
                         + " delivery, histories, inbox, notices, ledger");
                 System.exit(2);
             }

@@ -1,14 +1,11 @@
 package org.chancery.engine.backtest;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.chancery.engine.Backtests.Reason;
 import org.chancery.engine.Cases.Status;
 import org.chancery.engine.Counting;
@@ -26,9 +23,6 @@ final class Trial {
     /** @param now up to which an open case is played */
     record Setting(Feel feel, Optional<Counting> counting, Habits habits, Instant now) {}
 
-    /** A condition for which a token waits. */
-    private record Watch(Token of, Node event, Runnable act) {}
-
     /** How many tokens a scope may hold; what splits without end gets there soon. */
     private static final int MOST_TOKENS = 500;
 
@@ -39,10 +33,9 @@ final class Trial {
     private final Answers answers;
     private final Computer computer;
     private final Agenda agenda;
+    private final Waiting waiting;
     private final Token root;
     private final Map<String, Integer> visited = new HashMap<>();
-    private final List<Watch> watches = new ArrayList<>();
-    private final Set<String> changed = new HashSet<>();
 
     private Trial(Setting setting, Past past, Plan own, Plan plan) {
         this.plan = plan;
@@ -52,6 +45,7 @@ final class Trial {
         answers = new Answers(past, own, course, setting.habits());
         computer = new Computer(setting.feel(), plan);
         agenda = new Agenda(past.whole.begin.at());
+        waiting = new Waiting(plan, past, horizon, answers, computer, agenda);
         root = new Token(plan.model().process(), new Variables(name -> course.readWithheld = true));
     }
 
@@ -72,7 +66,7 @@ final class Trial {
         past.clockActs.forEach(act -> agenda.at(act.at(), act.leaf(), root, () -> follow(course.clocks.apply(act))));
         Optional<Instant> until = past.hasEnded() ? Optional.empty() : Optional.of(horizon);
         while (!root.isGone() && (agenda.stepAtOnce() || joinInclusive(root) || agenda.advance(until))) {
-            heed();
+            waiting.heed();
         }
         if (!root.isGone() && past.hasEnded()) {
             throw new Undecided(Reason.STUCK, root.within.getFirst().node.id());
@@ -114,7 +108,7 @@ final class Trial {
         plan.detail(node).inputs().forEach((name, expression) -> token.variables.setHere(
                 new Assigned(name, computer.value(expression, token.variables, node.id()), false)));
         for (Node boundary : plan.boundaries(node)) {
-            await(boundary, token, () -> happen(boundary, token, boundary.event().interrupting()));
+            waiting.await(boundary, token, () -> happen(boundary, token, boundary.event().interrupting()));
         }
         if (!token.isGone()) {
             work(token);
@@ -135,37 +129,33 @@ final class Trial {
             case EVENT_GATEWAY -> {
                 for (Flow flow : node.out()) {
                     Node event = plan.node(flow.target());
-                    await(event, token, () -> happen(event, token, true));
+                    waiting.await(event, token, () -> happen(event, token, true));
                 }
             }
             case CATCH -> {
                 switch (node.event().trigger()) {
-                    case TIMER, CONDITION -> await(node, token, () -> complete(token));
+                    case TIMER, CONDITION -> waiting.await(node, token, () -> complete(token));
                     case LINK -> complete(token);
-                    default -> ask(token);
+                    default -> waiting.ask(token, () -> complete(token));
                 }
             }
             case THROW, END -> tell(token);
-            default -> {
-                if (plan.detail(node).asks()) {
-                    ask(token);
-                } else {
-                    complete(token);
-                }
-            }
+            default -> perform(token);
+        }
+    }
+
+    private void perform(Token token) {
+        if (plan.detail(token.node).asks()) {
+            waiting.ask(token, () -> complete(token));
+        } else {
+            complete(token);
         }
     }
 
     private void tell(Token token) {
         Token scope = token.scope.orElseThrow();
         switch (token.node.event().trigger()) {
-            case NONE, MESSAGE -> {
-                if (plan.detail(token.node).asks()) {
-                    ask(token);
-                } else {
-                    complete(token);
-                }
-            }
+            case NONE, MESSAGE -> perform(token);
             case TERMINATE -> {
                 scope.within.stream().filter(other -> other != token).toList().forEach(Token::remove);
                 complete(token);
@@ -182,98 +172,13 @@ final class Trial {
         }
     }
 
-    /** Waits for an answer as long as it took. */
-    private void ask(Token token) {
-        Optional<Past.Visit> visit = answers.recorded(token.node, token.nth);
-        if (visit.isEmpty()) {
-            agenda.at(agenda.now().plus(answers.assumed(token.node)), Agenda.LAST, token, () -> complete(token));
-        } else if (visit.get().completed()) {
-            Instant answered = agenda.now().plus(visit.get().took(horizon));
-            agenda.at(answered, visit.get().lastLeaf(), token, () -> complete(token));
-        } else {
-            outwait(token, visit.get(), token.node);
-        }
-    }
-
-    /** Nothing came while the case waited; nobody knows what would have come after that. */
-    private void outwait(Token token, Past.Visit visit, Node awaited) {
-        agenda.at(agenda.now().plus(visit.took(horizon)).plusMillis(1), Agenda.LAST, token, () -> {
-            throw new Undecided(Reason.NOT_ANSWERED, awaited.id());
-        });
-    }
-
-    private void await(Node event, Token token, Runnable act) {
-        if (token.isGone()) {
-            return;
-        }
-        switch (event.event().trigger()) {
-            case TIMER ->
-                agenda.timer(
-                        computer.due(event, token.variables, agenda.now()),
-                        Computer.variable(event.event().detail()).orElse(""),
-                        token,
-                        act);
-            case CONDITION -> {
-                if (!event.event().interrupting() || event.event().condition().isEmpty()) {
-                    throw new Undecided(Reason.NOT_INTERPRETED, event.id());
-                }
-                Watch watch = new Watch(token, event, act);
-                watches.add(watch);
-                look(watch);
-            }
-            case MESSAGE, SIGNAL, ERROR -> awaitFromOutside(event, token, act);
-            case COMPENSATION, ESCALATION, CANCEL -> {} // what would throw these is not interpreted
-            default -> throw new Undecided(Reason.NOT_INTERPRETED, event.id());
-        }
-    }
-
-    /** It comes as long after the token as it did. */
-    private void awaitFromOutside(Node event, Token token, Runnable act) {
-        Past.Visit stay = answers.recorded(token.node, token.nth)
-                .filter(visit -> answers.wasAsked(event.id()))
-                .orElseThrow(() -> new Undecided(Reason.NOT_ANSWERED, event.id()));
-        for (Past.Visit came : past.at(event.id())) {
-            if (came.begin.leaf() > stay.begin.leaf() && came.begin.leaf() <= stay.lastLeaf()) {
-                Duration after = Duration.between(stay.begin.at(), came.begin.at());
-                agenda.at(agenda.now().plus(after), came.begin.leaf(), token, act);
-            }
-        }
-        if (token.node.is(Kind.EVENT_GATEWAY)) {
-            outwait(token, stay, event);
-        }
-    }
-
-    private void happen(Node event, Token waiting, boolean interrupts) {
-        Token token = new Token(event, waiting.scope.orElseThrow());
+    private void happen(Node event, Token host, boolean interrupts) {
+        Token token = new Token(event, host.scope.orElseThrow());
         token.nth = visited.merge(event.id(), 1, Integer::sum) - 1;
         if (interrupts) {
-            waiting.remove();
+            host.remove();
         }
         agenda.first(token, () -> complete(token));
-    }
-
-    /** Conditions are looked at again when a variable has changed. */
-    private void heed() {
-        if (changed.isEmpty()) {
-            return;
-        }
-        watches.removeIf(watch -> watch.of().isGone());
-        List<Watch> concerned = watches.stream()
-                .filter(watch -> {
-                    String watched = plan.detail(watch.event()).watched();
-                    return watched.isEmpty() || changed.contains(watched);
-                })
-                .toList();
-        changed.clear();
-        concerned.forEach(this::look);
-    }
-
-    private void look(Watch watch) {
-        Node event = watch.event();
-        if (!watch.of().isGone()
-                && computer.holds(event.event().condition().orElseThrow(), watch.of().variables, event.id())) {
-            watch.act().run();
-        }
     }
 
     /** The engine counts tokens, not the flows by which they came. */
@@ -389,7 +294,7 @@ final class Trial {
         switch (effect) {
             case Assigned variable -> {
                 at.variables.set(variable);
-                changed.add(variable.name());
+                waiting.changed(variable.name());
             }
             case Effect.Stated said -> course.status = said.status();
             case Effect.ClockStarted limits -> follow(course.clocks.start(limits, agenda.now()));

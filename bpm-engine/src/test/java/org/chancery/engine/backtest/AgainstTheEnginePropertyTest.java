@@ -64,7 +64,7 @@ class AgainstTheEnginePropertyTest {
                                 "parallelGateway",
                                 "inclusiveGateway",
                                 "targetRef=\"enter\"/>",
-                                "targetRef=\"enter\"><conditionExpression language=\"feel\">amount &gt; 2000"
+                                "targetRef=\"enter\"><conditionExpression>${amount gt 2000}"
                                         + "</conditionExpression></sequenceFlow>"),
                         true));
         return all;

@@ -12,6 +12,7 @@ final class Subsidy {
 
     private static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
               xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
               <message id="receipt" name="receipt"/>
               <error id="bounce" errorCode="bounce"/>
@@ -58,7 +59,8 @@ final class Subsidy {
                 <sequenceFlow id="f2" sourceRef="screen" targetRef="clock"/>
                 <sequenceFlow id="f3" sourceRef="clock" targetRef="which"/>
                 <sequenceFlow id="fast" sourceRef="which" targetRef="passed">
-                  <conditionExpression language="feel">lane = "fast"</conditionExpression></sequenceFlow>
+                  <conditionExpression xsi:type="tFormalExpression" language="feel">lane = "fast"</conditionExpression>
+                </sequenceFlow>
                 <sequenceFlow id="slow" sourceRef="which" targetRef="inspect"/>
                 <sequenceFlow id="f4" sourceRef="inspect" targetRef="found"/>
                 <sequenceFlow id="good" sourceRef="found" targetRef="passed">
@@ -85,9 +87,9 @@ final class Subsidy {
 
     private static final String DMN = """
             <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="d" name="d" namespace="t">
-              <decision id="lane"><decisionTable hitPolicy="UNIQUE">
+              <decision id="lane" name="Lane"><decisionTable hitPolicy="UNIQUE">
                 <input id="in-amount" label="Amount">
-                  <inputExpression typeRef="number"><text>amount</text></inputExpression></input>
+                  <inputExpression id="amount" typeRef="number"><text>amount</text></inputExpression></input>
                 <output id="out-lane" name="lane" typeRef="string"/>
                 <output id="out-note" name="note" typeRef="string"/>
                 <rule id="small"><inputEntry><text>&lt; 1000</text></inputEntry>

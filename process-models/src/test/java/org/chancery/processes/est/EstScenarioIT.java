@@ -51,6 +51,7 @@ class EstScenarioIT {
                         .allSatisfy(moment -> assertThat(open.asItWas(moment))
                                 .as("%s as it stood after leaf %d", moment.number(), moment.leaf())
                                 .isEqualTo(moment.view()));
+                PastOfP01.comesOutAgain(open.engine());
                 AuditReport report = open.audit();
                 assertThat(report.differences()).isEmpty();
                 assertThat(report.rows()).isPositive();

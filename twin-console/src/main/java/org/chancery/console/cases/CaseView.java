@@ -183,7 +183,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         trail.add(
                 new H2(t("trail.title")),
                 pageLink(),
-                new Trail(number, now.at(), view.definitionId(), elements, now.steps(), texts, time, people));
+                new Trail(number, now.at(), view.definitionId(), elements, now.steps(), texts, time, people, engine));
     }
 
     /**

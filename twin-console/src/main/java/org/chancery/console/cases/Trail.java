@@ -20,6 +20,7 @@ import org.chancery.console.access.People;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.engine.Cases;
+import org.chancery.engine.Engine;
 
 /**
  * The steps of a case. What was committed together stands together under its place in the ledger, with its receipt;
@@ -36,6 +37,8 @@ class Trail extends Div {
     private final transient OfficeTime time;
     private final transient People people;
     private final transient Elements elements;
+    private final transient Engine engine;
+    private final transient Map<String, String> modelTexts;
     private final String number;
     private final long shown;
 
@@ -48,9 +51,12 @@ class Trail extends Div {
             List<Cases.Step> steps,
             ModelTexts texts,
             OfficeTime time,
-            People people) {
+            People people,
+            Engine engine) {
         this.number = number;
         this.shown = shown;
+        this.engine = engine;
+        this.modelTexts = texts.of(definitionId, getLocale());
         this.elements = elements;
         this.words = new StepWords(definitionId, texts, time, getLocale(), this::getTranslation);
         this.time = time;
@@ -78,11 +84,15 @@ class Trail extends Div {
         line.addClassName("trail-line");
         UnorderedList plain = new UnorderedList();
         UnorderedList technical = new UnorderedList();
+        int decisions = 0;
         for (Cases.Step step : together) {
             boolean told = StepWords.isPlain(step, elements);
             if (told) {
                 ListItem said = new ListItem(words.plain(step) + besides(step));
                 OtherSide.of(step).map(this::links).ifPresent(said::add);
+                if (step.transition().equals("decision")) {
+                    said.add(new RerunPanel(engine, modelTexts, number, leaf, decisions++));
+                }
                 plain.add(said);
             }
             if (!told || !step.details().isEmpty()) {

@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Counts, shares and durations in a language. */
-record Amounts(Locale locale) {
+public record Amounts(Locale locale) {
 
     static final String NONE = "–";
 
-    String count(long count) {
+    public String count(long count) {
         return NumberFormat.getIntegerInstance(locale).format(count);
     }
 
@@ -25,7 +25,7 @@ record Amounts(Locale locale) {
     }
 
     /** In its two largest units, rounded up: what is above a target never reads like the target. */
-    String time(Duration time) {
+    public String time(Duration time) {
         long millis = time.toMillis();
         if (millis < 1000) {
             return I18NProvider.translate(locale, "figures.millis", millis);

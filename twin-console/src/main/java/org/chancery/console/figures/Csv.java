@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A table as RFC 4180 writes it, in UTF-8 with the mark by which spreadsheets know that. */
-final class Csv {
+public final class Csv {
 
     /** What a spreadsheet would run, also behind blanks and in the wide signs of Chinese keyboards. */
     private static final Pattern FORMULA = Pattern.compile("[\\t\\r\\n]|[\\s\\p{Z}\\p{C}]*[=+\\-@＝＋－＠]");
@@ -18,12 +18,12 @@ final class Csv {
     private final StringBuilder text = new StringBuilder("\uFEFF");
 
     /** @param cells numbers as they are, an empty {@link Optional} as nothing, all else as text */
-    Csv row(Object... cells) {
+    public Csv row(Object... cells) {
         text.append(Stream.of(cells).map(Csv::cell).collect(Collectors.joining(",", "", "\r\n")));
         return this;
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 

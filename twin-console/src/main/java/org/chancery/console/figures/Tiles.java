@@ -7,15 +7,15 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.util.Optional;
 
 /** Key figures side by side, each under its name and sign. */
-class Tiles extends UnorderedList {
+public class Tiles extends UnorderedList {
 
     private static final long serialVersionUID = 1;
 
-    Tiles() {
+    public Tiles() {
         addClassName("tiles");
     }
 
-    Tiles tile(String tone, String icon, String name, String amount) {
+    public Tiles tile(String tone, String icon, String name, String amount) {
         return tile(tone, icon, name, amount, Optional.empty());
     }
 
@@ -23,7 +23,7 @@ class Tiles extends UnorderedList {
      * @param tone a tone of figures.css
      * @param list address of the list of what is counted
      */
-    Tiles tile(String tone, String icon, String name, String amount, Optional<String> list) {
+    public Tiles tile(String tone, String icon, String name, String amount, Optional<String> list) {
         Span words = new Span(name);
         words.getElement().setAttribute("data-icon", icon);
         Span figure = new Span(amount);

@@ -1,0 +1,39 @@
+package org.chancery.console.backtest;
+
+import java.util.Optional;
+import java.util.function.Function;
+import org.chancery.console.workbench.Tab;
+import org.chancery.engine.Backtests.Case;
+import org.chancery.engine.Backtests.Change;
+
+/**
+ * Which cases the list shows, as the address holds it.
+ *
+ * @param only the name of a verdict, the {@linkplain #key key} of a change, or empty for all
+ * @param page from 1
+ * @param asked whether the address says anything of it
+ */
+record Listing(String only, int page, boolean asked) {
+
+    static Listing of(Function<String, Optional<String>> parameters) {
+        Optional<String> page = parameters.apply("page").filter(number -> number.matches("[1-9]\\d{0,4}"));
+        return new Listing(
+                parameters.apply("only").orElse(""), page.map(Integer::parseInt).orElse(1), page.isPresent());
+    }
+
+    static String key(Change change) {
+        return change.kind() + ":" + change.subject();
+    }
+
+    static String address(String draft, String only, int page) {
+        return only.isEmpty()
+                ? Tab.BACKTEST.address(draft, "page", String.valueOf(page))
+                : Tab.BACKTEST.address(draft, "only", only, "page", String.valueOf(page));
+    }
+
+    boolean shows(Case one) {
+        return only.isEmpty()
+                || only.equals(one.verdict().name())
+                || one.differences().stream().anyMatch(difference -> only.equals(key(difference.change())));
+    }
+}

@@ -1,0 +1,110 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.console.workbench.Tab;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Drafts;
+import org.chancery.engine.Edition;
+import org.chancery.engine.Engine;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A draft against past cases, and a decision that is run again, in the browser. */
+class BacktestIT {
+
+    private static final int REFUSED = 21;
+
+    /** Four hours before the registrar's step. */
+    private static final String PRE_CHECK = """
+            <bpmn:userTask id="preCheck" name="Pre-check" camunda:candidateGroups="amr"><bpmn:extensionElements>
+              <camunda:properties><camunda:property name="targetDuration" value="PT4H" /></camunda:properties>
+            </bpmn:extensionElements></bpmn:userTask>
+            <bpmn:sequenceFlow id="f-pre-checked" sourceRef="preCheck" targetRef="register" />
+            </bpmn:process>""";
+
+    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+
+    @Test
+    void anAnalystSeesWhomADraftWouldHaveAffectedAndAnApplicantWhyTheirCaseWasDecidedSo(@TempDir Path data)
+            throws IOException {
+        try (Office office = Office.with(FiguresIT.Morning.class, data)) {
+            Office.awaitRecording(office.part(Engine.class));
+            for (int i = 0; i < REFUSED; i++) {
+                FiledCase.complete(
+                        office,
+                        "registrar",
+                        FiledCase.file(office, "乌鲁木齐红柳" + i + "软件有限公司"),
+                        Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "不符"));
+            }
+            String open = FiledCase.rejectedByTheBank(office).number();
+            backtest(office, draft(office));
+            rerun(office, open);
+            assertThat(gallery.findings()).isEmpty();
+            assertThat(office.complaints).isEmpty();
+        }
+    }
+
+    private static String draft(Office office) {
+        Actor analyst = FiledCase.actor(office, "analyst");
+        Drafts drafts = office.part(Engine.class).workbench().drafts();
+        Edition.Drafted first = new Edition.Drafted(drafts.begin(analyst, new Edition.Deployed("est", 1), "P01"), 1);
+        String changed = drafts.files(analyst, first)
+                .texts()
+                .get("est.bpmn")
+                .replace("sourceRef=\"proposed\" targetRef=\"register\"", "sourceRef=\"proposed\" targetRef=\"preCheck\"")
+                .replace("</bpmn:process>", PRE_CHECK);
+        drafts.save(analyst, first, Map.of("est.bpmn", changed), Set.of());
+        return first.draft();
+    }
+
+    private void backtest(Office office, String draft) throws IOException {
+        Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate(Tab.BACKTEST.address(draft));
+        assertThat(page.locator(".backtest .empty")).containsText("has not been tried");
+        page.locator("#backtest-open").check();
+        page.locator("#backtest-start").press("Enter");
+
+        assertThat(page.locator(".backtest-headline")).containsText("22 of 22 cases would change");
+        assertThat(page.locator(".backtest-headline")).containsText("the median is +4 h");
+        assertThat(page.locator(".backtest-summary")).isFocused();
+        assertThat(page.locator(".backtest-summary .tile-amount")).hasText(new String[] {"0", "21", "1", "0", "0"});
+        assertThat(page.locator("#backtest-assumed")).containsText("“Pre-check” takes 4 h");
+        Locator rows = page.locator("#backtest-cases tbody tr");
+        assertThat(rows).hasCount(20);
+        page.locator(".backtest-foot a:text('Next')").click();
+        assertThat(rows).hasCount(2);
+        gallery.look(page, "backtest", "en");
+        Download file = page.waitForDownload(() -> page.locator(".backtest-foot a[download]").click());
+        assertThat(Files.readAllLines(file.path()))
+                .filteredOn(line -> line.contains("\"WORSE\",\"STEP\",\"preCheck\",\"0\",\"1\""))
+                .hasSize(REFUSED);
+
+        Page auditor = office.person("auditor");
+        auditor.navigate(Tab.BACKTEST.address(draft));
+        auditor.locator(".backtest-choices a:text('其他变化')").click();
+        assertThat(auditor.locator("#backtest-cases tbody tr")).hasCount(1);
+        gallery.look(auditor, "backtest", "zh-CN");
+    }
+
+    private void rerun(Office office, String number) {
+        Page page = office.person("founder");
+        page.navigate("case/" + number);
+        Locator quota = page.locator(".rerun").last();
+        quota.locator("button").click();
+        assertThat(quota.locator("[data-finding=SAME]")).containsText("小规模纳税人，低风险");
+        quota.locator("summary").click();
+        assertThat(quota.locator("tr[data-tone=good]")).hasCount(1);
+        gallery.look(page, "rerun", "zh-CN");
+    }
+}
