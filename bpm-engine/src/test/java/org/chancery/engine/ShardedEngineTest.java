@@ -15,6 +15,7 @@ import static org.chancery.engine.casework.Workbench.OFFICER;
 import static org.chancery.engine.casework.Workbench.STRANGER;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,6 +122,21 @@ class ShardedEngineTest {
             assertThat(filed)
                     .allMatch(number -> operations.course(ADMIN, number).suspended() == suspended);
         }
+    }
+
+    @Test
+    void aBacktestTriesTheNewestCasesOfAllShards() throws InterruptedException {
+        List<String> filed = List.of(file("birch 1", "3101"), file("birch 2", "6501"), file("birch 3", "3102"));
+        Backtests backtests = engine.workbench().backtests();
+        ModelFiles files = engine.workbench().drafts().files(AUDITOR, new Edition.Deployed("leave", 1));
+
+        String run = backtests.start(AUDITOR, new Backtests.Order("leave", files, Instant.EPOCH, 3, true));
+        LicenceNode.until("it is over", () -> backtests.run(AUDITOR, run).state() != Backtests.State.RUNNING);
+
+        assertThat(backtests.cases(AUDITOR, run))
+                .allMatch(one -> one.doubt().orElseThrow().reason() == Backtests.Reason.OPEN)
+                .map(Backtests.Case::number)
+                .isEqualTo(filed.reversed());
     }
 
     @Test

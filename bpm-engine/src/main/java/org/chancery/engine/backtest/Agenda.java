@@ -1,5 +1,6 @@
 package org.chancery.engine.backtest;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -7,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import org.chancery.engine.Backtests.Reason;
 
 /** The time of a trial, and what its tokens wait for. */
 final class Agenda {
@@ -14,17 +16,21 @@ final class Agenda {
     /** Within a moment, timers come after what the records tell. */
     static final long LAST = Long.MAX_VALUE;
 
+    private static final Duration A_CENTURY = Duration.ofDays(36_525);
+
     /** @param follows the variable whose date it is, or empty */
     private record Due(Instant at, long leaf, int entered, String follows, Token of, Runnable act) {}
 
     private final Deque<Due> atOnce = new ArrayDeque<>();
     private final PriorityQueue<Due> later = new PriorityQueue<>(
             Comparator.comparing(Due::at).thenComparingLong(Due::leaf).thenComparingInt(Due::entered));
+    private final Instant never;
     private Instant now;
     private int entered;
 
     Agenda(Instant start) {
         now = start;
+        never = start.plus(A_CENTURY);
     }
 
     Instant now() {
@@ -70,6 +76,9 @@ final class Agenda {
         }
         if (next == null || horizon.filter(next.at()::isAfter).isPresent()) {
             return false;
+        }
+        if (next.at().isAfter(never)) {
+            throw new Undecided(Reason.STUCK, next.of().node.id());
         }
         now = next.at().isAfter(now) ? next.at() : now;
         next.act().run();

@@ -44,6 +44,15 @@ final class Answers {
                 .equals(course.plan.detail(id).map(Detail::question));
     }
 
+    /** What a listener of a flow or of the process did, the records tell with the visit before it. */
+    void requireSameListeners(String id) {
+        if (!wasAsked(id)
+                && Stream.of(own, course.plan)
+                        .anyMatch(plan -> plan.detail(id).filter(Detail::listens).isPresent())) {
+            throw new Undecided(Reason.UNKNOWN_WORK, id);
+        }
+    }
+
     /** The same visit in the case. */
     Optional<Past.Visit> recorded(Node node, int nth) {
         return wasAsked(node.id()) ? past.visit(node.id(), nth) : Optional.empty();

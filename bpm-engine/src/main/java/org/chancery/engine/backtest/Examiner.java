@@ -10,6 +10,7 @@ import org.chancery.engine.Backtests.Doubt;
 import org.chancery.engine.Backtests.Reason;
 import org.chancery.engine.Backtests.Verdict;
 import org.chancery.engine.Edition;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.backtest.Tally.Tried;
 
 /** Tries case after case: under its own version, under the one in force, and under the draft. For one thread. */
@@ -21,7 +22,7 @@ final class Examiner {
     private final Plan inForce;
     private final Plan draft;
     private final Trial.Setting setting;
-    private final Map<String, Plan> versions = new HashMap<>();
+    private final Map<String, Optional<Plan>> versions = new HashMap<>();
 
     Examiner(String service, Plan inForce, Plan draft, Trial.Setting setting) {
         this.service = service;
@@ -38,7 +39,11 @@ final class Examiner {
         }
         Optional<Doubt> doubt = Optional.empty();
         for (int version : past.versions) {
-            Plan own = version(filed, version);
+            Optional<Plan> readable = version(filed, version);
+            if (readable.isEmpty()) {
+                continue;
+            }
+            Plan own = readable.get();
             Course again = Trial.of(setting, past, own, own);
             if (again.reproduces(past)) {
                 if (first) {
@@ -79,12 +84,18 @@ final class Examiner {
         return new Tried(one, Optional.empty(), Set.of(), false, false);
     }
 
-    private Plan version(Filed filed, int version) {
+    /** Empty if its files cannot be read by the rules of today. */
+    private Optional<Plan> version(Filed filed, int version) {
         if (versions.size() > MOST_VERSIONS) {
             versions.clear();
         }
-        return versions.computeIfAbsent(
-                filed.shard().name() + ":" + version,
-                key -> new Plan(service, filed.shard().models().files(new Edition.Deployed(service, version))));
+        return versions.computeIfAbsent(filed.shard().name() + ":" + version, key -> {
+            try {
+                return Optional.of(
+                        new Plan(service, filed.shard().models().files(new Edition.Deployed(service, version))));
+            } catch (EngineException.NotPermitted unreadable) {
+                return Optional.empty();
+            }
+        });
     }
 }

@@ -28,6 +28,9 @@ import org.operaton.bpm.model.xml.instance.DomElement;
 /** The files of a service, read for trials. Not for several threads. */
 final class Plan {
 
+    /** Elements of a process in which ways are searched, which takes room by their square. */
+    private static final int MOST_SEARCHED = 2_000;
+
     final String hash;
     final Map<String, Decision> decisions = new HashMap<>();
 
@@ -144,6 +147,9 @@ final class Plan {
 
     /** Whether a token at one element can still come to the other. */
     boolean leads(Node from, Node to) {
+        if (model.nodes().size() > MOST_SEARCHED) {
+            throw new Undecided(Reason.NOT_INTERPRETED, to.id());
+        }
         return upstream.computeIfAbsent(
                         to.id(), id -> Set.copyOf(model.waysTo(to).keySet()))
                 .contains(from.id());

@@ -61,7 +61,7 @@ final class Trial {
     }
 
     private void play() {
-        requireSameListeners(root.node.id());
+        answers.requireSameListeners(root.node.id());
         answers.application(open(root)).forEach(effect -> apply(effect, root));
         past.clockActs.forEach(act -> agenda.at(act.at(), act.leaf(), root, () -> follow(course.clocks.apply(act))));
         Optional<Instant> until = past.hasEnded() ? Optional.empty() : Optional.of(horizon);
@@ -233,7 +233,7 @@ final class Trial {
         List<Flow> taken = taken(node, scope.variables);
         token.remove();
         for (Flow flow : taken.reversed()) {
-            requireSameListeners(flow.id());
+            answers.requireSameListeners(flow.id());
             if (Course.chooses(node)) {
                 course.branches.merge(flow.id(), 1, Integer::sum);
             }
@@ -241,13 +241,6 @@ final class Trial {
         }
         if (scope.within.isEmpty()) {
             agenda.first(scope, scope == root ? this::end : () -> complete(scope));
-        }
-    }
-
-    /** What a listener of a flow or of the process did, the records tell with the visit before it. */
-    private void requireSameListeners(String id) {
-        if (plan.detail(id).filter(Detail::listens).isPresent() && !answers.wasAsked(id)) {
-            throw new Undecided(Reason.UNKNOWN_WORK, id);
         }
     }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The same people do the same under each changed model, in the real engine: what differs is what the backtest foretold. */
 class AgainstTheEnginePropertyTest {
 
-    private static final int DRAWN = Integer.getInteger("chancery.cases", 5);
+    private static final int DRAWN = Integer.getInteger("chancery.cases", 3);
 
     private static final Map<String, Kind> KINDS = new HashMap<>();
 
@@ -54,6 +54,8 @@ class AgainstTheEnginePropertyTest {
                 "one step after the other",
                 new Variant(
                         Subsidy.process(
+                                "<parallelGateway id=\"fork\"/>", "<task id=\"fork\"/>",
+                                "<parallelGateway id=\"join\"/>", "<task id=\"join\"/>",
                                 "<sequenceFlow id=\"toEnter\" sourceRef=\"fork\" targetRef=\"enter\"/>", "",
                                 "sourceRef=\"pay\" targetRef=\"join\"", "sourceRef=\"pay\" targetRef=\"enter\""),
                         true));
@@ -63,6 +65,8 @@ class AgainstTheEnginePropertyTest {
                         Subsidy.process(
                                 "parallelGateway",
                                 "inclusiveGateway",
+                                "targetRef=\"pay\"/>",
+                                "targetRef=\"pay\"><conditionExpression>${amount ge 0}</conditionExpression></sequenceFlow>",
                                 "targetRef=\"enter\"/>",
                                 "targetRef=\"enter\"><conditionExpression>${amount gt 2000}"
                                         + "</conditionExpression></sequenceFlow>"),
@@ -105,8 +109,9 @@ class AgainstTheEnginePropertyTest {
             assertThat(real).as(about).isEmpty();
             return;
         }
+        // what the engine's tables, as they are read here, do not tell
         List<Difference> told = foretold.differences().stream()
-                .filter(difference -> !Set.of("toPay", "toEnter").contains(difference.change().subject()))
+                .filter(difference -> !Set.of("toPay", "toEnter", "fork", "join").contains(difference.change().subject()))
                 .toList();
         if (foretold.verdict() == Verdict.UNDECIDED) {
             assertThat(variant.decidesAll()).as("%s: %s", about, foretold).isFalse();

@@ -81,6 +81,6 @@ public class CaseCourse extends Section {
                 .map(version -> getTranslation("papers.model", current, version.key(), version.version()))
                 .orElse(current));
         steps.removeAll();
-        steps.add(new Trail(number, CaseView.NOW, definition, elements, now, texts, time, people));
+        steps.add(new Trail(number, CaseView.NOW, definition, elements, now, texts, time, people, engine));
     }
 }
