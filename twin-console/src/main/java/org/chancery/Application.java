@@ -50,6 +50,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/workshop.css")
 @StyleSheet("console/edit.css")
 @StyleSheet("console/checks.css")
+@StyleSheet("console/process.css")
 @StyleSheet("console/papers.css")
 @StyleSheet("console/enactment.css")
 @StyleSheet("console/workbench.css")

@@ -57,7 +57,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
 
     @Override
     protected void onAttach(AttachEvent attached) {
-        attached.getUI().getPage().addJavaScript("console/edit.js");
+        attached.getUI().getPage().addJavaScript("context://console/edit.js");
     }
 
     @Override

@@ -1,0 +1,189 @@
+import Modeler from 'bpmn-js/lib/Modeler';
+import {
+  BpmnPropertiesPanelModule,
+  BpmnPropertiesProviderModule,
+  CamundaPlatformPropertiesProviderModule,
+} from 'bpmn-js-properties-panel';
+import { ElementTemplatesPropertiesProviderModule } from 'bpmn-js-element-templates';
+import camundaBehaviours from 'camunda-bpmn-js-behaviors/lib/camunda-platform';
+import camunda from 'camunda-bpmn-moddle/resources/camunda.json';
+import diagramCss from 'bpmn-js/dist/assets/diagram-js.css?inline';
+import bpmnCss from 'bpmn-js/dist/assets/bpmn-js.css?inline';
+import fontCss from 'bpmn-js/dist/assets/bpmn-font/css/bpmn-embedded.css?inline';
+import panelCss from '@bpmn-io/properties-panel/dist/assets/properties-panel.css?inline';
+import templatesCss from 'bpmn-js-element-templates/dist/assets/element-templates.css?inline';
+import { showMarks } from './marks.js';
+import { Names, namesSchema } from './names.js';
+import { addStyle, COLOURS, make } from './page.js';
+import panel from './panel.js';
+import readOnly from './read-only.js';
+import { Remainder } from './remainder.js';
+import templates, { filled } from './templates.js';
+import { Tools } from './tools.js';
+import { translator } from './words.js';
+
+addStyle(diagramCss, bpmnCss, fontCss, panelCss, templatesCss);
+
+/** Below this the names of tasks cannot be read, so a large diagram opens where it begins. */
+const READABLE = 0.7;
+const PALETTE = 110;
+
+/** One file in the modeler: canvas, properties and tools. */
+export class Board {
+  constructor(host, given, listener) {
+    this.host = host;
+    this.given = given;
+    this.listener = listener;
+    this.t = translator(given);
+    this.notes = make('div', { class: 'process-notes', role: 'status' });
+    this.canvas = make('div', { class: 'process-canvas' });
+    this.properties = make('section', { class: 'process-properties', 'aria-label': this.t('own.properties') });
+    this.modeler = new Modeler({
+      container: this.canvas,
+      propertiesPanel: { parent: this.properties, layout: { groups: OPEN_AT_FIRST } },
+      bpmnRenderer: COLOURS,
+      moddleExtensions: { camunda, names: namesSchema },
+      elementTemplates: filled(given, this.t),
+      additionalModules: [
+        BpmnPropertiesPanelModule,
+        BpmnPropertiesProviderModule,
+        CamundaPlatformPropertiesProviderModule,
+        ElementTemplatesPropertiesProviderModule,
+        camundaBehaviours,
+        panel,
+        templates,
+        given.editable ? {} : readOnly,
+        { translate: ['value', this.t], given: ['value', given] },
+      ],
+    });
+    this.names = new Names(given.names);
+    this.modeler.on('import.parse.complete', ({ definitions }) => void (definitions && this.names.show(definitions)));
+    this.tools = new Tools(this);
+    host.toggleAttribute('data-read-only', !given.editable);
+    host.replaceChildren(this.tools.bar, this.notes, this.canvas, this.properties);
+  }
+
+  /** @returns whether the file can be shown; if not, a sentence stands in its place */
+  async open(view) {
+    try {
+      const original = Remainder.parse(this.given.xml);
+      const drawn = original.getElementsByTagNameNS('*', 'BPMNPlane').length > 0;
+      const { warnings } = await this.modeler.importXML(drawn ? this.given.xml : await this.layOut());
+      this.untouched = await this.serialised();
+      this.remainder = new Remainder(original, Remainder.parse(this.untouched));
+      if (warnings.length > 0) this.tell('own.unread', warnings.map(({ message }) => message));
+    } catch (unreadable) {
+      this.close();
+      const reason = make('code', {}, String(unreadable.message).slice(0, 400));
+      this.host.replaceChildren(make('p', { class: 'empty', role: 'alert' }, this.t('own.unreadable'), ' ', reason));
+      return false;
+    }
+    this.listen();
+    this.look(view);
+    return true;
+  }
+
+  async layOut() {
+    const { layoutProcess } = await import('bpmn-auto-layout');
+    const xml = await layoutProcess(this.given.xml);
+    this.tell('own.laid-out');
+    return xml;
+  }
+
+  tell(key, details = []) {
+    const lines = details.slice(0, 50).map((line) => make('li', {}, make('code', {}, line.slice(0, 300))));
+    const text = this.t(key, { count: details.length });
+    this.notes.append(lines.length ? make('details', {}, make('summary', {}, text), make('ul', {}, ...lines)) : make('p', {}, text));
+  }
+
+  listen() {
+    const canvas = this.modeler.get('canvas');
+    this.canvas.querySelector('.djs-container > svg').setAttribute('aria-label', this.t('own.canvas'));
+    this.modeler.on('commandStack.changed', () => this.listener.changed());
+    this.modeler.on('selection.changed', ({ newSelection }) => {
+      const id = newSelection.length === 1 ? newSelection[0].businessObject.id : '';
+      if (id !== this.selected) this.listener.selected((this.selected = id));
+    });
+    this.resizes = new ResizeObserver(() => canvas.resized());
+    this.resizes.observe(this.canvas);
+  }
+
+  /** Where the reader was, so that another's save does not move the diagram under their eyes. */
+  view() {
+    if (!this.modeler) return undefined;
+    const canvas = this.modeler.get('canvas');
+    return { root: canvas.getRootElement().id, box: canvas.viewbox(), selected: this.selected };
+  }
+
+  look(view) {
+    const canvas = this.modeler.get('canvas');
+    const elements = this.modeler.get('elementRegistry');
+    if (view && elements.get(view.root)) {
+      canvas.setRootElement(elements.get(view.root));
+      canvas.viewbox(view.box);
+      if (elements.get(view.selected)) this.modeler.get('selection').select(elements.get(view.selected));
+      return;
+    }
+    const { inner, outer } = canvas.viewbox();
+    const whole = Math.min(1, (outer.width - PALETTE - 20) / inner.width, (outer.height - 40) / inner.height);
+    const scale = Math.max(READABLE, whole);
+    const corner = { x: inner.x - PALETTE / scale, y: inner.y - 20 / scale };
+    if (outer.width > 0) canvas.viewbox({ ...corner, width: outer.width / scale, height: outer.height / scale });
+  }
+
+  select(id) {
+    const element = this.modeler?.get('elementRegistry').get(id);
+    if (!element) return;
+    this.tools.endSimulation();
+    const canvas = this.modeler.get('canvas');
+    canvas.setRootElement(canvas.findRoot(element));
+    if (element.parent) {
+      const { x, y, width = 0, height = 0 } = element.waypoints?.[0] ?? element;
+      const box = canvas.viewbox();
+      const middle = { x: x + Math.min(width, box.width) / 2, y: y + Math.min(height, box.height) / 2 };
+      canvas.viewbox({ ...box, x: middle.x - box.width / 2, y: middle.y - box.height / 2 });
+    }
+    this.modeler.get('selection').select(element.parent ? element : null);
+  }
+
+  mark(marks) {
+    if (this.modeler) showMarks(this.modeler, marks, this.t);
+  }
+
+  endTyping() {
+    this.modeler?.get('directEditing').complete();
+  }
+
+  /** The file, which is the very text that was given while nothing in it differs, and the names that differ. */
+  async written() {
+    const xml = await this.serialised();
+    return {
+      xml: xml === this.untouched ? this.given.xml : this.remainder.addedTo(xml),
+      names: this.names.changes(this.modeler.getDefinitions()),
+    };
+  }
+
+  async serialised() {
+    return (await this.names.asInFile(this.modeler.getDefinitions(), () => this.modeler.saveXML({ format: true }))).xml;
+  }
+
+  close() {
+    this.resizes?.disconnect();
+    this.tools.endSimulation();
+    this.modeler?.destroy();
+    this.modeler = undefined;
+  }
+}
+
+const OPEN_AT_FIRST = Object.fromEntries(
+  [
+    'general',
+    'office',
+    'timer',
+    'CamundaPlatform__Implementation',
+    'CamundaPlatform__UserAssignment',
+    'CamundaPlatform__Form',
+    'CamundaPlatform__Condition',
+    'ElementTemplates__CustomProperties',
+  ].map((group) => [group, { open: true }]),
+);

@@ -1,0 +1,44 @@
+import { SelectEntry, TextAreaEntry, TextFieldEntry } from '@bpmn-io/properties-panel';
+import { useService } from 'bpmn-js-properties-panel';
+
+/**
+ * An entry of the properties panel.
+ * @param {{label: string, hint?: string, get: Function, set: Function, options?: object, lines?: boolean, validate?: Function}} field
+ *   `options` are value to text; a value that is none of them is offered too, so that it is seen and kept
+ */
+export const entry = (id, field) => ({ id, field, component: Entry, isEdited: (input) => Boolean(input?.value) });
+
+function Entry({ element, id, field }) {
+  const debounce = useService('debounceInput');
+  const t = useService('translate');
+  const value = field.get() ?? '';
+  const common = {
+    element,
+    id,
+    label: field.label,
+    description: field.hint,
+    getValue: () => field.get() ?? '',
+    setValue: (typed) => field.set(typed || undefined),
+  };
+  if (!field.options) {
+    const Field = field.lines ? TextAreaEntry : TextFieldEntry;
+    return Field({ ...common, debounce, validate: field.validate, monospace: field.lines, autoResize: true });
+  }
+  const options = [['', t('<none>')], ...Object.entries(field.options)];
+  if (!options.some(([known]) => known === value)) options.push([value, value]);
+  return SelectEntry({ ...common, getOptions: () => options.map(([value, label]) => ({ value, label })) });
+}
+
+/** The library's own choice without some of its options, unless the file has one of them now. */
+export const without = (original, refused) => ({ ...original, refused, original: original.component, component: Narrowed });
+
+function Narrowed(props) {
+  const narrow = (node) => {
+    const { options, value, children } = node?.props ?? {};
+    if (options) node.props.options = options.filter((option) => option.value === value || !props.refused.includes(option.value));
+    [children ?? []].flat().forEach(narrow);
+  };
+  const drawn = props.original(props);
+  narrow(drawn);
+  return drawn;
+}

@@ -1,0 +1,115 @@
+import { isAny } from 'bpmn-js/lib/util/ModelUtil';
+import { properties, property, setProperty } from './extension.js';
+
+const MENU = 'chancery-steps';
+const TIMER = 'bpmn:TimerEventDefinition';
+const CHANGE = 'commandStack.propertiesPanel.camunda.changeTemplate';
+
+/** The format of templates cannot bind a timer's date, so this one's is set here and chosen in the panel. */
+const WAIT = 'org.chancery.wait';
+
+/** The templates with their texts in the reader's language, and the choices that the draft offers. */
+export function filled({ templates, offers, words }, t) {
+  const choices = (offer) => Object.entries(offers[offer]).map(([value, name]) => ({ value, name }));
+  return templates.map((template) => ({
+    ...template,
+    name: t(template.name),
+    description: t(`${template.name}.hint`),
+    properties: template.properties.map((one) => ({
+      ...one,
+      ...(one.label && { label: t(one.label), description: words[`${one.label}.hint`] }),
+      ...(one.choices && { choices: [{ value: '', name: t('<none>') }, ...choices(one.choices)] }),
+    })),
+  }));
+}
+
+const typeOf = ({ elementType, appliesTo }) => elementType?.value ?? appliesTo[0];
+const timerOf = ({ businessObject }) => businessObject.eventDefinitions?.find(({ $type }) => $type === TIMER);
+const ICONS = {
+  'bpmn:BusinessRuleTask': 'business-rule',
+  'bpmn:UserTask': 'user',
+  'bpmn:SendTask': 'send',
+  'bpmn:ServiceTask': 'service',
+  'bpmn:IntermediateCatchEvent': 'intermediate-event-catch-timer',
+};
+
+/** Offers the templates: for a new step, in the menu that changes a step's type, and from the panel. */
+class TemplateMenu {
+  static $inject = ['injector', 'eventBus', 'popupMenu', 'elementTemplates', 'translate'];
+
+  constructor(injector, eventBus, popupMenu, templates, t) {
+    Object.assign(this, { injector, popupMenu, templates, t });
+    this.wanted = new WeakMap();
+    popupMenu.registerProvider(MENU, { getPopupMenuEntries: () => this.offered });
+    popupMenu.registerProvider('bpmn-replace', { getPopupMenuEntries: (element) => (others) => ({ ...this.toApply(element), ...others }) });
+    eventBus.on('elementTemplates.select', ({ element }) => this.open(document.activeElement, this.toApply(element)));
+    eventBus.on('commandStack.shape.create.postExecuted', ({ context: { shape } }) => {
+      if (this.wanted.has(shape)) templates.applyTemplate(shape, this.wanted.get(shape));
+    });
+    eventBus.on(`${CHANGE}.preExecute`, 2000, ({ context }) => void (context.had = properties(context.element.businessObject)));
+    eventBus.on(`${CHANGE}.postExecuted`, ({ context }) => this.applied(context));
+  }
+
+  /** After the selected step, or else where the pointer puts it. */
+  offerNew(button) {
+    this.open(button, this.entries(this.templates.getAll(), (template, event) => this.add(template, event)));
+  }
+
+  toApply(element) {
+    const fits = (template) => isAny(element, template.appliesTo) && (template.id !== WAIT || timerOf(element));
+    const some = Array.isArray(element) ? [] : this.templates.getAll().filter(fits);
+    return this.entries(some, (template) => this.templates.applyTemplate(element, template));
+  }
+
+  entries(templates, act) {
+    return Object.fromEntries(
+      templates.map((template) => [
+        template.id,
+        {
+          label: template.name,
+          description: template.description,
+          className: `bpmn-icon-${ICONS[typeOf(template)]}`,
+          action: (event) => act(template, event),
+        },
+      ]),
+    );
+  }
+
+  open(button, entries) {
+    const { left, bottom } = button.getBoundingClientRect();
+    this.offered = entries;
+    const root = this.injector.get('canvas').getRootElement();
+    this.popupMenu.open(root, MENU, { x: left, y: bottom }, { title: this.t('own.step'), width: 340, search: true });
+  }
+
+  add(template, event) {
+    const get = (name) => this.injector.get(name);
+    const eventDefinitionType = template.id === WAIT ? TIMER : undefined;
+    const shape = get('elementFactory').createShape({ type: typeOf(template), eventDefinitionType });
+    shape.businessObject.name = template.name;
+    this.wanted.set(shape, template);
+    const [source] = get('selection').get();
+    if (source && isAny(source, ['bpmn:FlowNode']) && !isAny(source, ['bpmn:EndEvent']) && !source.labelTarget) {
+      get('autoPlace').append(source, shape);
+    } else {
+      get('create').start(event instanceof MouseEvent ? event : get('mouse').getLastMoveEvent(), shape);
+    }
+  }
+
+  /** The library takes away all properties that the template does not name, a step's target too. */
+  applied({ element, had, oldTemplate, newTemplate }) {
+    const owner = element.businessObject;
+    for (const { name, value } of had) {
+      const templated = oldTemplate?.properties.some(({ binding }) => binding.name === name);
+      if (!templated && !property(owner, name)?.value) setProperty(this.injector, element, owner, name, value);
+    }
+    const timer = timerOf(element);
+    if (newTemplate?.id === WAIT && timer) {
+      const timeDate = this.injector.get('bpmnFactory').create('bpmn:FormalExpression', { body: '${promisedDue}' });
+      timeDate.$parent = timer;
+      this.injector.get('modeling').updateModdleProperties(element, timer, { timeDate, timeDuration: undefined, timeCycle: undefined });
+    }
+  }
+}
+
+export default { __init__: ['templateMenu'], templateMenu: ['type', TemplateMenu] };

@@ -1,0 +1,67 @@
+package org.chancery.console.editor;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.ResourceBundle;
+import java.util.TreeMap;
+import org.chancery.console.shell.Texts;
+import org.chancery.engine.Cases;
+import org.chancery.engine.ModelFiles;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What the modeler needs beside its file: words, our templates and extension properties, and what can be chosen. */
+final class ProcessKit {
+
+    private static final JsonNode TEMPLATES = json("element-templates.json");
+    private static final JsonNode PROPERTIES = json("extension-properties.json");
+
+    private ProcessKit() {}
+
+    static Map<String, Object> of(ModelFiles files, Locale locale) {
+        Locale language = locale.getLanguage().equals("en") ? Texts.ENGLISH : Texts.CHINESE;
+        Map<String, String> words = texts("org.chancery.console.editor.process", "", language);
+        Map<String, String> departments = texts("org.chancery.console.messages", "org.", language);
+        departments.remove("public");
+        Map<String, String> statusTexts = texts("org.chancery.console.messages", "status.", language);
+        Map<String, String> statuses = new LinkedHashMap<>();
+        for (Cases.Status status : Cases.Status.values()) {
+            statuses.put(status.name(), statusTexts.get(status.name()));
+        }
+        Map<String, Map<String, String>> offers = Map.of(
+                "forms", Declared.forms(files),
+                "decisions", Declared.in(files.ending(".dmn").values(), "decision"),
+                "processes", Declared.in(files.ending(".bpmn").values(), "process"),
+                "departments", departments,
+                "statuses", statuses,
+                "yesOrNo", new TreeMap<>(Map.of("true", words.get("own.yes"), "false", words.get("own.no"))));
+        return Map.of(
+                "language", language.getLanguage(),
+                "words", words,
+                "templates", TEMPLATES,
+                "properties", PROPERTIES,
+                "offers", offers);
+    }
+
+    /** Those whose keys begin so, by the rest of their keys. */
+    private static Map<String, String> texts(String name, String prefix, Locale language) {
+        ResourceBundle bundle = ResourceBundle.getBundle(name, language);
+        Map<String, String> texts = new TreeMap<>();
+        bundle.keySet().stream()
+                .filter(key -> key.startsWith(prefix))
+                .forEach(key -> texts.put(key.substring(prefix.length()), bundle.getString(key)));
+        return texts;
+    }
+
+    private static JsonNode json(String resource) {
+        try (InputStream in = ProcessKit.class.getResourceAsStream(resource)) {
+            return JsonMapper.shared().readTree(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
