@@ -17,7 +17,7 @@ import { Names, namesSchema } from './names.js';
 import { addStyle, COLOURS, make } from './page.js';
 import panel from './panel.js';
 import readOnly from './read-only.js';
-import { Remainder } from './remainder.js';
+import { parse, readable, Remainder } from './remainder.js';
 import templates, { filled } from './templates.js';
 import { Tools } from './tools.js';
 import { translator } from './words.js';
@@ -58,6 +58,7 @@ export class Board {
     });
     this.names = new Names(given.names);
     this.modeler.on('import.parse.complete', ({ definitions }) => void (definitions && this.names.show(definitions)));
+    this.modeler.on('shape.add', ({ element }) => this.makeRoom(element));
     this.tools = new Tools(this);
     host.toggleAttribute('data-read-only', !given.editable);
     host.replaceChildren(this.tools.bar, this.notes, this.canvas, this.properties);
@@ -66,11 +67,11 @@ export class Board {
   /** @returns whether the file can be shown; if not, a sentence stands in its place */
   async open(view) {
     try {
-      const original = Remainder.parse(this.given.xml);
+      const original = parse(this.given.xml);
       const drawn = original.getElementsByTagNameNS('*', 'BPMNPlane').length > 0;
-      const { warnings } = await this.modeler.importXML(drawn ? this.given.xml : await this.layOut());
+      const { warnings } = await this.modeler.importXML(drawn ? readable(original) : await this.layOut(readable(original)));
       this.untouched = await this.serialised();
-      this.remainder = new Remainder(original, Remainder.parse(this.untouched));
+      this.remainder = new Remainder(original, parse(this.untouched), !drawn);
       if (warnings.length > 0) this.tell('own.unread', warnings.map(({ message }) => message));
     } catch (unreadable) {
       this.close();
@@ -83,9 +84,16 @@ export class Board {
     return true;
   }
 
-  async layOut() {
+  /** A label has the width of the file's own name, two Chinese characters perhaps, and words would be cut to that. */
+  makeRoom(label) {
+    const { name, ownWas } = label.businessObject;
+    if (this.untouched || !label.labelTarget || !name || name === ownWas) return;
+    Object.assign(label, this.modeler.get('textRenderer').getExternalLabelBounds(label, name));
+  }
+
+  async layOut(bare) {
     const { layoutProcess } = await import('bpmn-auto-layout');
-    const xml = await layoutProcess(this.given.xml);
+    const xml = await layoutProcess(bare);
     this.tell('own.laid-out');
     return xml;
   }

@@ -7,6 +7,7 @@ export const namesSchema = {
   name: 'Names',
   prefix: 'names',
   uri: 'https://chancery.org/modeler/names',
+  xml: { tagAlias: 'lowerCase' }, // else a pool, which no other package extends, is written as <Participant>
   types: [
     {
       name: 'Named',

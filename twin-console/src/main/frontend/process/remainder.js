@@ -1,81 +1,119 @@
-const XMLNS = 'http://www.w3.org/2000/xmlns/';
+const DECLARATION = '<?xml version="1.0" encoding="UTF-8"?>';
+const CAMUNDA = 'http://camunda.org/schema/1.0/bpmn';
+
+/** @throws if it is not well-formed, or declares a document type, whose entities could fill the memory */
+export function parse(xml) {
+  if (xml.includes('<!DOCTYPE')) throw new Error('<!DOCTYPE>');
+  const document = new DOMParser().parseFromString(xml.replace(/^\uFEFF/, ''), 'application/xml');
+  const error = document.querySelector('parsererror');
+  if (error) throw new Error((error.querySelector('div') ?? error).textContent);
+  return document;
+}
+
+const text = (document) =>
+  [DECLARATION, ...[...document.childNodes].map((node) => new XMLSerializer().serializeToString(node)), ''].join('\n');
+
+/** For bpmn-js, which could not write again what bears Camunda's prefix in another namespace, as older files do. */
+export function readable(original) {
+  const copy = original.cloneNode(true);
+  const foreign = ({ prefix, namespaceURI }) => prefix === 'camunda' && namespaceURI !== CAMUNDA;
+  for (const element of copy.querySelectorAll('*')) {
+    if (foreign(element)) element.remove();
+    [...element.attributes].filter(foreign).forEach((attribute) => element.removeAttributeNode(attribute));
+    if (element.getAttribute('xmlns:camunda') !== CAMUNDA) element.removeAttribute('xmlns:camunda');
+  }
+  return text(copy);
+}
 
 /**
- * What bpmn-js does not read of a file, and would leave out when it writes it: comments, elements and attributes that it
- * does not know, references to what is not in the file, values that are the default. It is found by comparing the file with
- * what bpmn-js writes before any change, and put back into each later text, unless its element was deleted.
+ * What bpmn-js does to a file by merely reading and writing it: it leaves out comments, what it does not know, references
+ * to what is not in the file and values that are the default, and adds some of its own. That is found by comparing the file
+ * with what it writes before any change, and undone in each later text wherever the user has not changed the same thing.
  */
 export class Remainder {
-  /** @throws if it is not well-formed, or declares a document type, whose entities could fill the memory */
-  static parse(xml) {
-    if (xml.includes('<!DOCTYPE')) throw new Error('<!DOCTYPE>');
-    const document = new DOMParser().parseFromString(xml.replace(/^\uFEFF/, ''), 'application/xml');
-    const error = document.querySelector('parsererror');
-    if (error) throw new Error((error.querySelector('div') ?? error).textContent);
-    return document;
-  }
+  /** Each takes the places of a later document. */
+  #mends = [];
 
-  constructor(original, written) {
-    const known = places(written);
-    const all = places(original);
-    const placeOf = new Map([...all].map(([place, node]) => [node, place]));
-    this.attributes = [];
-    this.nodes = [];
-    for (const [place, node] of all) {
-      const kept = known.get(place);
-      if (!kept) continue;
-      for (const attribute of node.attributes ?? []) {
-        if (!kept.hasAttributeNS(attribute.namespaceURI, attribute.localName)) this.attributes.push({ place, attribute });
-      }
-      const before = [];
-      for (const child of node.childNodes) {
-        if (known.has(placeOf.get(child))) before.push(placeOf.get(child));
-        else if (!(child instanceof Text)) this.nodes.push({ place, child, before, count: before.length });
+  /** @param keepAdded whether elements that only `written` has are wanted, as a new layout is */
+  constructor(original, written, keepAdded) {
+    const [had, kept] = [places(original), places(written)];
+    const placeOf = new Map([...had, ...kept].map(([place, node]) => [node, place]));
+    for (const [place, node] of had) {
+      const twin = kept.get(place);
+      if (!twin) continue;
+      const mend = (act) => this.#mends.push((now) => now.has(place) && act(now.get(place), now));
+      if (node instanceof Element) compareValues(node, twin, mend);
+      findLost(node, (child) => kept.has(placeOf.get(child)) && placeOf.get(child), mend);
+      for (const added of keepAdded ? [] : twin.children) {
+        if ([added, ...added.querySelectorAll('*')].some((part) => had.has(placeOf.get(part)))) continue;
+        mend((_, now) => now.get(placeOf.get(added))?.isEqualNode(added) && now.get(placeOf.get(added)).remove());
       }
     }
   }
 
   addedTo(xml) {
-    if (this.attributes.length + this.nodes.length === 0) return xml;
-    const document = Remainder.parse(xml);
+    if (this.#mends.length === 0) return xml;
+    const document = parse(xml);
     const now = places(document);
-    for (const { place, attribute } of this.attributes) {
-      const element = now.get(place);
-      if (element && !element.hasAttributeNS(attribute.namespaceURI, attribute.localName) && fits(attribute, element)) {
-        element.setAttributeNS(attribute.namespaceURI, attribute.name, attribute.value);
-      }
-    }
-    for (const { place, child, before, count } of this.nodes.toReversed()) {
-      const parent = now.get(place);
-      if (!parent) continue;
-      const last = before.findLast((sibling, at) => at < count && now.get(sibling)?.parentNode === parent);
-      const copy = document.importNode(child, true);
-      const nodes = parent === document ? [copy] : [indent(child), copy];
-      if (last === undefined) parent.prepend(...nodes);
-      else now.get(last).after(...nodes);
-    }
-    const written = [...document.childNodes].map((node) => new XMLSerializer().serializeToString(node));
-    return ['<?xml version="1.0" encoding="UTF-8"?>', ...written, ''].join('\n');
+    this.#mends.forEach((mend) => mend(now));
+    return text(document);
   }
 }
 
-/** A default namespace of its own would move the element into another. */
-const fits = ({ namespaceURI, name }, element) => namespaceURI !== XMLNS || name !== 'xmlns' || element.prefix;
+function compareValues(element, twin, mend) {
+  const all = new Map([...twin.attributes, ...element.attributes].map((one) => [`${one.namespaceURI} ${one.localName}`, one]));
+  for (const { namespaceURI, localName, name } of all.values()) {
+    const value = (of) => of.getAttributeNS(namespaceURI, localName);
+    // Namespaces that bpmn-js declares may be needed by now.
+    if (value(element) === value(twin) || (name.startsWith('xmlns') && (value(twin) !== null || name === 'xmlns'))) continue;
+    mend((later) => {
+      if (value(later) !== value(twin)) return;
+      if (value(element) === null) later.removeAttributeNS(namespaceURI, localName);
+      else later.setAttributeNS(namespaceURI, name, value(element));
+    });
+  }
+  const body = (of) => (of.childElementCount === 0 ? of.textContent : undefined);
+  if (body(element)?.trim() && body(twin) !== undefined && body(element) !== body(twin)) {
+    mend((later) => body(later) === body(twin) && (later.textContent = body(element)));
+  }
+}
 
-const indent = ({ previousSibling }) => (previousSibling instanceof Text && previousSibling.data.match(/\n[ \t]*$/)?.[0]) || '';
+/** Each goes back behind the last of its elder siblings that is still there. */
+function findLost(node, keptAt, mend) {
+  const elders = [];
+  const lost = [];
+  for (const child of node.childNodes) {
+    if (keptAt(child)) elders.push(keptAt(child));
+    else if (!(child instanceof Text)) lost.unshift([child, elders.length]);
+  }
+  for (const [child, count] of lost) {
+    mend((parent, now) => {
+      const elder = elders.findLast((place, at) => at < count && now.get(place)?.parentNode === parent);
+      const indent = child.previousSibling instanceof Text && child.previousSibling.data.match(/\n[ \t]*$/);
+      const nodes = [...(indent || []), child.cloneNode(true)];
+      if (elder) now.get(elder).after(...nodes);
+      else parent.prepend(...nodes);
+    });
+  }
+}
 
-/** Each element by its id, or else by its rank among its like below the nearest that has one. */
+/** Each element by its id, a reference by its target, any other by its rank among its like. */
 function places(document) {
   const all = new Map();
   const walk = (node, place) => {
     all.set(place, node);
     const ranks = new Map();
     for (const child of node.children) {
-      const id = child.getAttribute('id');
-      const kind = `${child.namespaceURI} ${child.localName}`;
-      const own = id && child.namespaceURI?.startsWith('http://www.omg.org/') && !all.has(`#${id}`);
-      if (!own) ranks.set(kind, (ranks.get(kind) ?? 0) + 1);
-      walk(child, own ? `#${id}` : `${place}/${kind} ${ranks.get(kind)}`);
+      const standard = child.namespaceURI?.startsWith('http://www.omg.org/');
+      const id = standard && child.getAttribute('id');
+      if (id && !all.has(`#${id}`)) {
+        walk(child, `#${id}`);
+      } else {
+        const target = standard && /^(incoming|outgoing)$|Refs?$/.test(child.localName) ? child.textContent.trim() : '';
+        const kind = `${child.namespaceURI} ${child.localName} ${target}`;
+        ranks.set(kind, (ranks.get(kind) ?? 0) + 1);
+        walk(child, `${place}/${kind} ${ranks.get(kind)}`);
+      }
     }
   };
   walk(document, '');

@@ -44,7 +44,8 @@ class TemplateMenu {
     popupMenu.registerProvider('bpmn-replace', { getPopupMenuEntries: (element) => (others) => ({ ...this.toApply(element), ...others }) });
     eventBus.on('elementTemplates.select', ({ element }) => this.open(document.activeElement, this.toApply(element)));
     eventBus.on('commandStack.shape.create.postExecuted', ({ context: { shape } }) => {
-      if (this.wanted.has(shape)) templates.applyTemplate(shape, this.wanted.get(shape));
+      // It has the type already; told one, the library would replace the shape that is about to be connected.
+      if (this.wanted.has(shape)) templates.applyTemplate(shape, { ...this.wanted.get(shape), elementType: undefined });
     });
     eventBus.on(`${CHANGE}.preExecute`, 2000, ({ context }) => void (context.had = properties(context.element.businessObject)));
     eventBus.on(`${CHANGE}.postExecuted`, ({ context }) => this.applied(context));

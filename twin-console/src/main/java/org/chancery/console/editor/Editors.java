@@ -8,8 +8,7 @@ import java.util.function.Supplier;
 final class Editors {
 
     private static final Map<String, Supplier<FileEditor>> BY_SUFFIX = Map.ofEntries(
-            // one line for each: Map.entry(".dmn", DecisionEditor::new)
-            );
+            Map.entry(".bpmn", ProcessEditor::new));
 
     private Editors() {}
 
