@@ -20,13 +20,13 @@ import readOnly from './read-only.js';
 import { parse, readable, Remainder } from './remainder.js';
 import templates, { filled } from './templates.js';
 import { Tools } from './tools.js';
-import { translator } from './words.js';
+import { translateWithin, translator } from './words.js';
 
 addStyle(diagramCss, bpmnCss, fontCss, panelCss, templatesCss);
 
 /** Below this the names of tasks cannot be read, so a large diagram opens where it begins. */
 const READABLE = 0.7;
-const PALETTE = 110;
+const PALETTE = 130;
 
 /** One file in the modeler: canvas, properties and tools. */
 export class Board {
@@ -59,6 +59,7 @@ export class Board {
     this.names = new Names(given.names);
     this.modeler.on('import.parse.complete', ({ definitions }) => void (definitions && this.names.show(definitions)));
     this.modeler.on('shape.add', ({ element }) => this.makeRoom(element));
+    this.titles = translateWithin(this.properties, this.t, "[title='Open pop-up editor'], [title='Select a template']");
     this.tools = new Tools(this);
     host.toggleAttribute('data-read-only', !given.editable);
     host.replaceChildren(this.tools.bar, this.notes, this.canvas, this.properties);
@@ -92,8 +93,8 @@ export class Board {
   }
 
   async layOut(bare) {
-    const { layoutProcess } = await import('bpmn-auto-layout');
-    const xml = await layoutProcess(bare);
+    const { laidOut } = await import('./layout.js');
+    const xml = await laidOut(bare);
     this.tell('own.laid-out');
     return xml;
   }
@@ -177,6 +178,7 @@ export class Board {
 
   close() {
     this.resizes?.disconnect();
+    this.titles.disconnect();
     this.tools.endSimulation();
     this.modeler?.destroy();
     this.modeler = undefined;

@@ -42,10 +42,10 @@ class Panel {
       const template = this.injector.get('elementTemplates').get(element);
       const shown = groups
         .filter(({ id }) => !HIDDEN_GROUPS.includes(id) && !(template && TEMPLATED_GROUPS.includes(id)))
-        .map((group) => this.adapted(group, element, template));
+        .map((group) => ({ ...this.adapted(group, element, template), translate: this.t }));
       const entries = this.ownProperties(element, template);
       const last = shown.findLastIndex(({ id }) => /^general|^ElementTemplates|Implementation$|Assignment$|Form$/.test(id));
-      const office = { id: 'office', label: this.t('own.office'), component: Group, entries };
+      const office = { id: 'office', label: this.t('own.office'), component: Group, entries, translate: this.t };
       return entries.length > 0 ? shown.toSpliced(last + 1, 0, office) : shown;
     };
   }

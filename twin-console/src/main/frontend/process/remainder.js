@@ -10,7 +10,7 @@ export function parse(xml) {
   return document;
 }
 
-const text = (document) =>
+export const text = (document) =>
   [DECLARATION, ...[...document.childNodes].map((node) => new XMLSerializer().serializeToString(node)), ''].join('\n');
 
 /** For bpmn-js, which could not write again what bears Camunda's prefix in another namespace, as older files do. */
@@ -67,7 +67,7 @@ function compareValues(element, twin, mend) {
     // Namespaces that bpmn-js declares may be needed by now.
     if (value(element) === value(twin) || (name.startsWith('xmlns') && (value(twin) !== null || name === 'xmlns'))) continue;
     mend((later) => {
-      if (value(later) !== value(twin)) return;
+      if (value(later) !== value(twin) || (!namespaceURI && later.localName !== twin.localName)) return;
       if (value(element) === null) later.removeAttributeNS(namespaceURI, localName);
       else later.setAttributeNS(namespaceURI, name, value(element));
     });

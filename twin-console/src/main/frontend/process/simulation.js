@@ -2,6 +2,7 @@ import NavigatedViewer from 'bpmn-js/lib/NavigatedViewer';
 import tokens from 'bpmn-js-token-simulation/lib/viewer';
 import tokensCss from 'bpmn-js-token-simulation/assets/css/bpmn-js-token-simulation.css?inline';
 import { addStyle, COLOURS, make } from './page.js';
+import { translateWithin } from './words.js';
 
 addStyle(tokensCss);
 
@@ -26,9 +27,7 @@ export class Simulation {
       bpmnRenderer: COLOURS,
       additionalModules: [tokens, LEFT_OUT, { translate: ['value', t] }],
     });
-    // It has no translations of its own.
-    this.changes = new MutationObserver(() => translate(container, t));
-    this.changes.observe(container, { childList: true, subtree: true });
+    this.changes = translateWithin(container, t, "[class*='bts-'][title]", '.bts-element-notification .bts-text');
   }
 
   async open(xml, { x, y, scale }) {
@@ -44,16 +43,5 @@ export class Simulation {
     this.viewer.get('toggleMode').toggleMode(false);
     this.viewer.destroy();
     this.frame.remove();
-  }
-}
-
-function translate(container, t) {
-  for (const element of container.querySelectorAll("[class*='bts-'][title]:not([data-translated])")) {
-    element.title = t(element.title.replace(/^(Focus process instance) .*/, '$1'));
-    element.toggleAttribute('data-translated', true);
-  }
-  for (const text of container.querySelectorAll('.bts-element-notification .bts-text:not([data-translated])')) {
-    text.toggleAttribute('data-translated', true);
-    text.textContent = t(text.textContent.trim());
   }
 }

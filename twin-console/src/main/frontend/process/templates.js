@@ -33,6 +33,12 @@ const ICONS = {
   'bpmn:IntermediateCatchEvent': 'intermediate-event-catch-timer',
 };
 
+/** What a step has already stands in the template's fields, in place of their defaults. */
+function keeping(step, template) {
+  const kept = ({ type, binding, value }) => (type !== 'Hidden' && binding.type === 'property' && step.get(binding.name)) || value;
+  return { ...template, properties: template.properties.map((one) => ({ ...one, value: kept(one) })) };
+}
+
 /** Offers the templates: for a new step, in the menu that changes a step's type, and from the panel. */
 class TemplateMenu {
   static $inject = ['injector', 'eventBus', 'popupMenu', 'elementTemplates', 'translate'];
@@ -59,7 +65,7 @@ class TemplateMenu {
   toApply(element) {
     const fits = (template) => isAny(element, template.appliesTo) && (template.id !== WAIT || timerOf(element));
     const some = Array.isArray(element) ? [] : this.templates.getAll().filter(fits);
-    return this.entries(some, (template) => this.templates.applyTemplate(element, template));
+    return this.entries(some, (template) => this.templates.applyTemplate(element, keeping(element.businessObject, template)));
   }
 
   entries(templates, act) {

@@ -13,3 +13,22 @@ export function translator({ language, words }) {
     return text.replace(/{(\w+)}/g, (whole, name) => values[name] ?? whole);
   };
 }
+
+/**
+ * For the texts that a library writes into the page without asking for a translation.
+ * @param titled selects elements whose title is such a text, and `worded` those whose content is
+ * @returns what is to be disconnected at the end
+ */
+export function translateWithin(container, t, titled, worded) {
+  const done = new WeakSet();
+  const each = (selector, act) => container.querySelectorAll(selector).forEach((one) => done.has(one) || (done.add(one), act(one)));
+  const changes = new MutationObserver(() => {
+    each(titled, (element) => {
+      element.title = t(element.title.replace(/^(Focus process instance) .*/, '$1'));
+      if (element.ariaLabel) element.ariaLabel = element.title;
+    });
+    if (worded) each(worded, (element) => (element.textContent = t(element.textContent.trim())));
+  });
+  changes.observe(container, { childList: true, subtree: true });
+  return changes;
+}

@@ -1,14 +1,15 @@
 package org.chancery.console.editor;
 
-import java.io.StringReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamConstants;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelXml;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,18 +20,15 @@ final class Declared {
 
     /** @param kind the local name of the XML elements, such as {@code decision} */
     static Map<String, String> in(Collection<String> files, String kind) {
-        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         Map<String, String> declared = new LinkedHashMap<>();
         for (String file : files) {
             try {
-                XMLStreamReader xml = factory.createXMLStreamReader(new StringReader(file));
-                while (xml.hasNext()) {
-                    if (xml.next() == XMLStreamConstants.START_ELEMENT && xml.getLocalName().equals(kind)) {
-                        add(declared, xml.getAttributeValue("", "id"), xml.getAttributeValue("", "name"));
-                    }
+                NodeList all = ModelXml.parse(file.getBytes(StandardCharsets.UTF_8)).getElementsByTagNameNS("*", kind);
+                for (int i = 0; i < all.getLength(); i++) {
+                    Element one = (Element) all.item(i);
+                    add(declared, one.getAttribute("id"), one.getAttribute("name"));
                 }
-            } catch (XMLStreamException unreadable) {
+            } catch (SAXException | IOException unreadable) {
                 continue;
             }
         }
@@ -41,7 +39,7 @@ final class Declared {
         Map<String, String> declared = new LinkedHashMap<>();
         for (String form : files.ending(".form").values()) {
             try {
-                add(declared, JsonMapper.shared().readTree(form).path("id").stringValue(null), null);
+                add(declared, JsonMapper.shared().readTree(form).path("id").stringValue(""), "");
             } catch (JacksonException unreadable) {
                 continue;
             }
@@ -50,8 +48,8 @@ final class Declared {
     }
 
     private static void add(Map<String, String> declared, String key, String name) {
-        if (key != null) {
-            declared.put(key, name == null || name.equals(key) ? key : key + " · " + name);
+        if (!key.isEmpty()) {
+            declared.put(key, name.isEmpty() || name.equals(key) ? key : key + " · " + name);
         }
     }
 }
