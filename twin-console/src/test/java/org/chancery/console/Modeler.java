@@ -1,0 +1,54 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.BoundingBox;
+import org.chancery.console.workbench.Tab;
+
+/** The process editor, as an analyst's hands work it. */
+record Modeler(Page page) {
+
+    /** @param element is selected, in the middle of the canvas; may be empty */
+    void open(String draft, String file, String element) {
+        page.navigate(Tab.EDIT.address(draft, "file", file, "element", element));
+        awaitFile(file);
+    }
+
+    void awaitFile(String file) {
+        page.locator("chancery-process-editor[data-ready='" + file + "']").waitFor();
+    }
+
+    Locator shape(String element) {
+        return page.locator(".process-canvas .djs-element[data-element-id='" + element + "']");
+    }
+
+    /** With the mouse, by so many pixels. */
+    void drag(String element, int right, int down) {
+        BoundingBox box = shape(element).boundingBox();
+        double x = box.x + box.width / 2;
+        double y = box.y + box.height / 2;
+        page.mouse().move(x, y);
+        page.mouse().down();
+        page.mouse().move(x + right / 2.0, y + down / 2.0);
+        page.mouse().move(x + right, y + down);
+        page.mouse().up();
+    }
+
+    /** A field of the selected element: {@code name}, {@code condition}, {@code office-targetDuration}, … */
+    Locator property(String name) {
+        return page.locator(".process-properties [name='" + name + "']");
+    }
+
+    /** Without waiting for the pause after which it saves by itself. */
+    void save() {
+        page.keyboard().press("Control+s");
+        awaitState("saved");
+    }
+
+    /** @param state {@code saved}, {@code unsaved} or {@code read-only} */
+    void awaitState(String state) {
+        assertThat(page.locator("#save-state[data-state='" + state + "'] .settled")).isVisible();
+    }
+}

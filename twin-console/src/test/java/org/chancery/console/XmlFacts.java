@@ -1,0 +1,99 @@
+package org.chancery.console;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import javax.xml.XMLConstants;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Attr;
+import org.w3c.dom.Comment;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import org.w3c.dom.Text;
+import org.xml.sax.InputSource;
+import org.xml.sax.SAXException;
+
+/**
+ * All that an XML file says, by the JDK's parser and without any knowledge of BPMN: each element, attribute, text and
+ * comment under its path, and the order of like elements. It passes over prefixes, indentation, the order of unlike
+ * elements, and the order in which a diagram lists its shapes.
+ */
+record XmlFacts(Map<String, String> facts) {
+
+    private static final String DIAGRAM = "http://www.omg.org/spec/BPMN/20100524/DI";
+
+    static XmlFacts of(String xml) {
+        DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
+        XmlFacts all = new XmlFacts(new TreeMap<>());
+        try {
+            all.read(factory.newDocumentBuilder().parse(new InputSource(new StringReader(xml))), "");
+        } catch (ParserConfigurationException | SAXException | IOException e) {
+            throw new AssertionError("not well-formed", e);
+        }
+        return all;
+    }
+
+    /** One line for each fact that only one of them has, or that they have otherwise. */
+    List<String> differencesTo(XmlFacts later) {
+        TreeSet<String> paths = new TreeSet<>(facts.keySet());
+        paths.addAll(later.facts.keySet());
+        return paths.stream()
+                .filter(path -> !Objects.equals(facts.get(path), later.facts.get(path)))
+                .map(path -> path + ": " + facts.get(path) + " → " + later.facts.get(path))
+                .toList();
+    }
+
+    private void read(Node node, String path) {
+        StringBuilder text = new StringBuilder();
+        Map<String, List<String>> kinds = new HashMap<>();
+        for (Node child = node.getFirstChild(); child != null; child = child.getNextSibling()) {
+            if (child instanceof Text part) {
+                text.append(part.getData());
+                continue;
+            }
+            List<String> like = kinds.computeIfAbsent(name(child), kind -> new ArrayList<>());
+            String id = child instanceof Element element ? element.getAttribute("id") : "";
+            String step = name(child) + (id.isEmpty() || like.contains(id) ? "[" + like.size() + "]" : "#" + id);
+            like.add(id);
+            if (child instanceof Element element) {
+                attributes(element, path + "/" + step);
+                read(element, path + "/" + step);
+            } else {
+                facts.put(path + "/" + step, child.getNodeValue());
+            }
+        }
+        facts.put(path, text.toString().isBlank() ? "" : kinds.isEmpty() ? text.toString() : text.toString().strip());
+        if (!DIAGRAM.equals(node.getNamespaceURI())) {
+            kinds.forEach((kind, ids) -> facts.put(path + " order of " + kind, String.join(" ", ids)));
+        }
+    }
+
+    private void attributes(Element element, String path) {
+        for (int i = 0; i < element.getAttributes().getLength(); i++) {
+            Attr attribute = (Attr) element.getAttributes().item(i);
+            if (!XMLConstants.XMLNS_ATTRIBUTE_NS_URI.equals(attribute.getNamespaceURI())) {
+                facts.put(path + " @" + name(attribute), resolved(element, attribute.getValue()));
+            }
+        }
+    }
+
+    /** A value such as {@code xsd:string} means what its prefix is bound to. */
+    private static String resolved(Element at, String value) {
+        String namespace = value.matches("\\w+:[\\w.-]+") ? at.lookupNamespaceURI(value.split(":")[0]) : null;
+        return namespace == null ? value : "{" + namespace + "}" + value.split(":")[1];
+    }
+
+    private static String name(Node node) {
+        if (node instanceof Comment || node.getLocalName() == null) {
+            return node.getNodeName();
+        }
+        return node.getNamespaceURI() == null ? node.getLocalName() : "{" + node.getNamespaceURI() + "}" + node.getLocalName();
+    }
+}
