@@ -53,6 +53,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/process.css")
 @StyleSheet("console/papers.css")
 @StyleSheet("console/enactment.css")
+@StyleSheet("console/scenarios.css")
 @StyleSheet("console/workbench.css")
 public class Application implements AppShellConfigurator {
 

@@ -16,6 +16,7 @@ import org.chancery.perf.history.HistoriesBench;
 import org.chancery.perf.inbox.InboxBench;
 import org.chancery.perf.ledger.LedgerBench;
 import org.chancery.perf.notices.NoticesBench;
+import org.chancery.perf.scenario.ScenariosBench;
 
 /** Entry point of {@code ./chancery bench NAME}. */
 public final class Bench {
@@ -39,12 +40,13 @@ public final class Bench {
             case "shards" -> ShardsBench.run(rest);
             case "histories" -> HistoriesBench.run(rest);
             case "inbox" -> InboxBench.run(rest);
+            case "scenarios" -> ScenariosBench.run();
             case "notices" -> NoticesBench.run(rest);
             case "ledger" -> LedgerBench.run(rest);
             default -> {
                 System.err.println("There is no bench '" + name
                         + "'; there are: gate, backtest, records, faults, survive, failover, rolling, restart, cluster, shards,"
-                        + " delivery, histories, inbox, notices, ledger");
+                        + " delivery, histories, inbox, scenarios, notices, ledger");
                 System.exit(2);
             }
         }

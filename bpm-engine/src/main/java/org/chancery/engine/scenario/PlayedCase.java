@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Cases.Step;
@@ -19,6 +20,7 @@ import org.chancery.engine.conformance.Conformance;
 import org.chancery.engine.conformance.LedgerJudge;
 import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
+import org.operaton.bpm.engine.repository.ProcessDefinition;
 import org.operaton.bpm.engine.runtime.EventSubscription;
 import org.operaton.bpm.engine.task.Task;
 
@@ -130,9 +132,13 @@ public final class PlayedCase {
 
     /** Whether any process in force has such an element. */
     boolean knows(String element) {
-        return premises.engine().getRepositoryService().createProcessDefinitionQuery().latestVersion().list().stream()
+        return inForce()
                 .map(process -> premises.models().diagram(process.getId()))
                 .anyMatch(Pattern.compile("\\sid\\s*=\\s*[\"']" + Pattern.quote(element) + "[\"']").asPredicate());
+    }
+
+    private Stream<ProcessDefinition> inForce() {
+        return premises.engine().getRepositoryService().createProcessDefinitionQuery().latestVersion().list().stream();
     }
 
     List<Step> trail() {
@@ -141,10 +147,11 @@ public final class PlayedCase {
 
     /** The elements that it entered from this leaf on, in their order. */
     List<String> reached(long from) {
+        Set<String> processes = inForce().map(ProcessDefinition::getKey).collect(Collectors.toSet());
         return trail().stream()
                 .filter(step -> step.leaf() >= from && Set.of("started", "passed").contains(step.transition()))
                 .map(Step::element)
-                .filter(element -> !element.isEmpty() && !element.contains("#"))
+                .filter(element -> !element.isEmpty() && !element.contains("#") && !processes.contains(element))
                 .toList();
     }
 

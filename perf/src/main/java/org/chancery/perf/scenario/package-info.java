@@ -1,0 +1,2 @@
+/** How long an analyst waits for scenarios. */
+package org.chancery.perf.scenario;

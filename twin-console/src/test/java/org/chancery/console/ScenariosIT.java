@@ -1,0 +1,156 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.chancery.console.workbench.Tab;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Drafts;
+import org.chancery.engine.Edition;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.Scenarios;
+import org.chancery.engine.Scenarios.Part;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An analyst runs, writes and records the scenarios of a draft of P01. */
+class ScenariosIT {
+
+    @TempDir
+    static Path data;
+
+    private static Office office;
+    private static Actor analyst;
+    private static Drafts drafts;
+
+    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+    private String draft;
+
+    @BeforeAll
+    static void open() {
+        office = new Office(data);
+        Office.awaitRecording(office.part(Engine.class));
+        analyst = FiledCase.actor(office, "analyst");
+        drafts = office.part(Engine.class).workbench().drafts();
+    }
+
+    @AfterAll
+    static void close() {
+        office.close();
+    }
+
+    /** With two of the shipped scenarios; that all of them hold is known without a browser. */
+    @BeforeEach
+    void begin() {
+        draft = drafts.begin(analyst, new Edition.Deployed("est", 1), "P01");
+        Set<String> others = new HashSet<>(files().ending(ModelFiles.SCENARIO).keySet());
+        others.removeAll(Set.of("usual.scenario", "bank-rejects.scenario", "barred.scenario"));
+        drafts.save(analyst, drafts.draft(analyst, draft).last(), Map.of(), others);
+    }
+
+    @AfterEach
+    void nothingToMend() {
+        office.leave();
+        assertThat(gallery.findings()).isEmpty();
+        assertThat(office.complaints).isEmpty();
+    }
+
+    private ModelFiles files() {
+        return drafts.files(analyst, drafts.draft(analyst, draft).last());
+    }
+
+    @Test
+    void scenariosAreWrittenAndRunAndWhatTheyReachIsShown() {
+        Page page = office.person("analyst");
+        page.navigate(Tab.SCENARIOS.address(draft));
+        page.locator("#run-all").click();
+        assertThat(page.locator(".scenario-summary")).containsText("2 个场景中 2 个通过");
+        Scenarios.Report report = office.part(Engine.class).workbench().scenarios().run(analyst, files());
+        assertShown(page, report.reached());
+
+        page.locator("#scenario-name").fill("次日");
+        page.locator("#scenario-add").click();
+        assertThat(page.locator(".scenario-text h2")).hasText("次日");
+        page.locator("#scenario-text").fill("现在是 2026-11-23 09:00\n申请人照常申请\n承诺期限是 2026-11-25 下班\n");
+        page.locator("#run-one").click();
+        assertThat(page.locator(".scenario-failure"))
+                .containsText(Pattern.compile("第 3 行未通过.*预期：2026-11-25 18:00。实际：2026-11-24 18:00"));
+        assertThat(page.locator(".scenario-summary")).containsText("3 个场景中 2 个通过");
+        page.locator(".scenario-failure .link").click();
+        page.waitForFunction("document.activeElement.id === 'scenario-text' && document.activeElement.selectionStart === 29");
+        page.locator(".scenario-help summary").click();
+        gallery.look(page, "scenarios", "zh-CN");
+
+        page.locator("#coverage-of").selectOption("barred.scenario");
+        assertShown(page, report.results().getLast().reached());
+        page.locator("#scenario-remove").click();
+        assertThat(page.locator("[data-scenario]")).hasCount(3);
+        assertThat(files().texts()).doesNotContainKey("次日.scenario");
+    }
+
+    private static void assertShown(Page page, Scenarios.Coverage reached) {
+        Locator drawn = page.locator("#coverage .is-passed[data-element-id]");
+        assertThat(drawn).hasCount(reached.in("est.bpmn").ids().size());
+        assertThat(ids(drawn, "data-element-id")).isEqualTo(reached.in("est.bpmn").ids());
+        assertThat(ids(page.locator("#coverage tr[data-tone=good]"), "data-rule"))
+                .isNotEmpty()
+                .isEqualTo(reached.parts().stream()
+                        .filter(part -> part.kind() == Part.Kind.RULE)
+                        .map(Part::id)
+                        .sorted()
+                        .toList());
+    }
+
+    private static List<String> ids(Locator marked, String attribute) {
+        return ((List<?>) marked.evaluateAll("(all, name) => all.map((one) => one.getAttribute(name))", attribute))
+                .stream().map(Object::toString).sorted().toList();
+    }
+
+    @Test
+    void aScenarioIsRecordedWithTheRealForms() {
+        Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate(Tab.SCENARIOS.address(draft));
+        page.locator("#record").click();
+        Locator text = page.locator("#record-text");
+        page.locator("#record-until").fill("2026-11-23T09:00");
+        page.locator("#record-wait").click();
+        assertThat(text).containsText("it is 2026-11-23 09:00");
+        assertThat(page.locator("#recorder chancery-form input").first()).hasValue(FiledCase.COMPANY);
+        page.locator(".form-panel > .primary").click();
+        assertThat(text).containsText("promised by 2026-11-24 18:00");
+
+        page.locator("#record-timer").click();
+        assertThat(text).containsText("markPromised");
+        page.locator("#record-back").click();
+        assertThat(text).not().containsText("markPromised");
+        page.locator("#recorder chancery-form input[type=radio]:enabled").first().check();
+        page.locator(".form-panel > .primary").click();
+        assertThat(page.locator("[data-step]")).hasCount(6);
+        page.locator("[data-step=seal]").click();
+        assertThat(page.locator("[data-step=seal]")).hasAttribute("aria-pressed", "true");
+        assertThat(page.locator("#recorder .is-token")).not().hasCount(0);
+        gallery.look(page, "scenario-recorder", "en");
+
+        page.locator("#record-name").fill("registered");
+        page.locator("#record-save").click();
+        assertThat(page.locator("[data-scenario=registered]")).containsText("Passed");
+        assertThat(files().texts().get("registered.scenario"))
+                .contains("amr does register\n    registrarDecision = grant\n")
+                .contains("est-invoice-quota decided by row small-low", "open: bank hpf hrss nhsa seal tax");
+        assertThat(office.part(Engine.class).cases().list(FiledCase.actor(office, "auditor"), "", 0, 1)).isEmpty();
+    }
+}
