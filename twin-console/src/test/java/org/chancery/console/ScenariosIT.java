@@ -129,7 +129,7 @@ class ScenariosIT {
         page.locator("#record-until").fill("2026-11-23T09:00");
         page.locator("#record-wait").click();
         assertThat(text).containsText("it is 2026-11-23 09:00");
-        assertThat(page.locator("#recorder chancery-form input").first()).hasValue(FiledCase.COMPANY);
+        assertThat(page.locator("#recorder chancery-form input").first()).hasValue("乌鲁木齐云杉软件有限公司");
         page.locator(".form-panel > .primary").click();
         assertThat(text).containsText("promised by 2026-11-24 18:00");
 
