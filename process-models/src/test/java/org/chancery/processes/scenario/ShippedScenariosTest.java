@@ -72,6 +72,25 @@ class ShippedScenariosTest {
         assertThat(run(EVL).reached().parts()).extracting(Part::file).containsOnly("evl.bpmn", "evl-screening.dmn");
     }
 
+    @Test
+    void aScenarioPausesAndExtendsTheLegalClock() {
+        ModelFiles files = ModelFiles.read(EST.resources()).with(EST.scenarios()).with(Map.of("own.scenario", """
+                it is 2026-11-23 09:00
+                the applicant files as usual
+                amr pauses the clock for INSPECTION
+                the applicant is told PAUSED
+                2 days pass
+                markPromised never happened
+                amr resumes the clock
+                promised by 2026-11-25 close
+                amr extends the deadline
+                due by law 2026-12-02 close
+                """));
+        Scenarios.Report report =
+                engine.workbench().scenarios().run(ANALYST, files, Set.of("own.scenario"), (result, left) -> true);
+        assertThat(report.results().getFirst().failure()).isEmpty();
+    }
+
     private static Scenarios.Report run(ServiceBundle service) throws IOException {
         try (Stream<Path> folder =
                 Files.list(Path.of("src/main/resources/org/chancery/processes", service.name(), "scenarios"))) {
