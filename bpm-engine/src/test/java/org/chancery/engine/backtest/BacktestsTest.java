@@ -14,6 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Backtests;
 import org.chancery.engine.Backtests.Assumption;
 import org.chancery.engine.Backtests.Case;
@@ -28,7 +30,9 @@ import org.chancery.engine.Backtests.Result;
 import org.chancery.engine.Backtests.Run;
 import org.chancery.engine.Backtests.Summary;
 import org.chancery.engine.Backtests.Verdict;
+import org.chancery.engine.Deadlines;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Limits;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.backtest.SubsidyOffice.Script;
 import org.junit.jupiter.api.AfterAll;
@@ -38,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Four past cases, and what is computed by hand of them. The test that adds others comes last. */
+/** Four past cases, and what is computed by hand of them. The tests that add others come last. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BacktestsTest {
 
@@ -227,7 +231,7 @@ class BacktestsTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Order(Integer.MAX_VALUE)
+    @org.junit.jupiter.api.Order(Integer.MAX_VALUE - 1)
     void olderMigratedChangedAndOpenCasesDifferInNothingFromTheVersionInForce() {
         Script usual = Script.of(1500, "good", 5);
         var runtime = office.operaton().getRuntimeService();
@@ -258,6 +262,34 @@ class BacktestsTest {
                 .containsExactly(
                         tuple(open, List.of(), Optional.of(Reason.OPEN)),
                         tuple(byHand, List.of(), Optional.of(Reason.BY_HAND)));
+    }
+
+    @Test
+    @org.junit.jupiter.api.Order(Integer.MAX_VALUE)
+    void aClockIsCountedAnewWithThePausesAndTheExtensionThatItHad() {
+        ModelFiles own = Subsidy.process("startLegalClock", "startOwnClock");
+        office.deploy(own);
+        Script usual = Script.of(1500, "good", 1);
+        String number = office.file(usual);
+        Instant filed = office.now();
+        Deadlines deadlines = office.engine.workplace().deadlines();
+        office.pass(Duration.ofHours(26));
+        deadlines.pause(CLERK, number, Limits.Ground.HEARING);
+        office.pass(Duration.ofHours(48)); // over two closings
+        deadlines.resume(CLERK, number);
+        deadlines.extend(new Actor("p-head", "amr", Set.of(Actor.Role.SUPERVISOR), Set.of("amr")), number);
+        office.finish(number, usual);
+        assertThat(office.backtest(own, filed).result().orElseThrow().summary()).isEqualTo(new Summary(1, 0, 0, 0, 0));
+
+        Run run = office.backtest(Subsidy.process("\"5\"", "\"4\""), filed);
+
+        Instant closing = filed.plus(Duration.ofHours(8));
+        assertThat(office.backtests().cases(ANALYST, run.id()))
+                .flatExtracting(Case::differences)
+                .containsExactly(new Difference(
+                        new Change(Kind.DEADLINE, "statutory"),
+                        closing.plus(Duration.ofDays(5 + 2 + 3)).toString(),
+                        closing.plus(Duration.ofDays(4 + 2 + 3)).toString()));
     }
 
     private static void refused(String code, Runnable act) {

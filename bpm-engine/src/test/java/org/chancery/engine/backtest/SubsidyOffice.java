@@ -55,6 +55,10 @@ final class SubsidyOffice implements AutoCloseable {
     static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Role.ANALYST), Set.of());
     static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
 
+    /** Unlike those of the template, they may be paused and extended. */
+    private static final Limits OWN_LIMITS = new Limits(
+            "amr", Limits.Days.working(2), Limits.Days.working(5), 3, 1, Map.of(Limits.Ground.HEARING, Limits.Days.working(9)));
+
     /** @param minutes by element, how long whoever answers there takes */
     record Script(int amount, int income, String finding, boolean bounces, Map<String, Integer> minutes) {
 
@@ -92,7 +96,9 @@ final class SubsidyOffice implements AutoCloseable {
 
     SubsidyOffice(Path folder) {
         database = new EngineConfig.Database.H2(folder);
-        Map<String, Work> works = Map.of("drop", context -> context.status(Cases.Status.WITHDRAWN));
+        Map<String, Work> works = Map.of(
+                "drop", context -> context.status(Cases.Status.WITHDRAWN),
+                "startOwnClock", context -> context.startClock(OWN_LIMITS));
         ServiceBundle bundle =
                 new ServiceBundle(Subsidy.KEY, Subsidy.FILES.resources(), works, Optional.of(new EveryDay()));
         engine = (EngineNode) EngineNode.start(
@@ -141,6 +147,10 @@ final class SubsidyOffice implements AutoCloseable {
         return now;
     }
 
+    void pass(Duration time) {
+        now = now.plus(time);
+    }
+
     /** Files at nine the next morning. */
     String file(Script script) {
         now = now.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(33));
@@ -167,6 +177,7 @@ final class SubsidyOffice implements AutoCloseable {
                 .getId();
     }
 
+    /** What waits already is counted from now. */
     void finish(String number, Script script) {
         String instance = instance(number);
         Map<String, Instant> since = new HashMap<>();
@@ -265,7 +276,14 @@ final class SubsidyOffice implements AutoCloseable {
 
         @Override
         public Instant end(Instant from, Limits.Days days, List<Deadlines.Pause> pauses) {
-            return from.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(days.count()).plusHours(17));
+            Instant closing = from.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(17));
+            for (int counted = 0; counted < days.count(); ) {
+                Instant day = closing = closing.plus(Duration.ofDays(1));
+                if (pauses.stream().noneMatch(pause -> pause.from().isBefore(day) && pause.until().isAfter(day))) {
+                    counted++;
+                }
+            }
+            return closing;
         }
 
         @Override

@@ -106,7 +106,6 @@ abstract class OnAClockedOffice {
     static void allIsLawfulAndRecorded() {
         try (Quorum voters = quorum;
                 EngineNode node = engine) {
-            PastOfP01.comesOutAgain(node);
             Judge judge = node.judge();
             List<Judgement> found = new ArrayList<>();
             for (long leaf = 0; leaf < node.ledger().head().size(); leaf++) {

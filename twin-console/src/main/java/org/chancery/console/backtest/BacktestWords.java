@@ -90,7 +90,12 @@ final class BacktestWords {
         }
         return switch (kind) {
             case STATUS -> t("status." + value);
-            case END, STEP, TIMER, BRANCH -> t("backtest.value.times", Integer.parseInt(value));
+            case END, STEP, TIMER, BRANCH ->
+                switch (value) {
+                    case "0" -> t("backtest.value.never");
+                    case "1" -> t("backtest.value.once");
+                    default -> t("backtest.value.times", value);
+                };
             case DECISION, WITHHELD_DECISION -> value;
             case DEADLINE ->
                 Stream.of(value.split(", "))
