@@ -1,13 +1,11 @@
 package org.chancery.engine;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.chancery.engine.hash.Sha256;
 
 /**
  * The files of one service at one moment: {@code .bpmn}, {@code .dmn}, {@code .form} and {@code .properties}, which are
@@ -69,7 +67,7 @@ public record ModelFiles(SortedMap<String, String> texts) {
 
     /** SHA-256 of a text in UTF-8, in base64url without padding, as records name a model. */
     public static String hash(String text) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(text));
+        return TextHash.of(text);
     }
 
     @Override

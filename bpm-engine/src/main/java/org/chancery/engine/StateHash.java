@@ -1,9 +1,5 @@
 package org.chancery.engine;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -36,13 +32,7 @@ public record StateHash(long size, SortedMap<String, String> tables) {
         StringBuilder lines = new StringBuilder();
         tables.forEach(
                 (table, hash) -> lines.append(table).append(' ').append(hash).append('\n'));
-        try {
-            byte[] total =
-                    MessageDigest.getInstance("SHA-256").digest(lines.toString().getBytes(StandardCharsets.UTF_8));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(total);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return TextHash.of(lines.toString());
     }
 
     /** The tables in which another state differs; speaks of tampering or a fault only if both have the same size. */
