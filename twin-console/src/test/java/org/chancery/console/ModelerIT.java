@@ -121,10 +121,10 @@ class ModelerIT {
         Page page = modeler.page();
         assertThat(page.locator(".bjs-powered-by")).isVisible();
         modeler.shape("issue").click();
-        assertThat(modeler.property("implementationType").locator("option")).hasText(new String[] {"（无）", "外部程序", "内置作业"});
+        assertThat(modeler.property("implementationType").locator("option")).hasText(new String[] {"（无）", "内置作业", "外部程序"});
         page.locator("[data-tool=simulate]").click();
         page.locator(".bts-context-pad[title=触发事件]").first().dispatchEvent("click");
-        assertThat(page.locator(".process-simulation .bts-scope")).hasCount(1);
+        assertThat(page.locator(".bts-scopes .bts-scope")).hasCount(1);
         page.locator("[data-tool=simulate]").click();
         page.locator("[data-tab=timeline]").click();
         page.waitForURL(url -> url.contains("timeline"));
@@ -193,8 +193,11 @@ class ModelerIT {
         modeler.property("name").fill("再次告知");
         drafts.takeOver(FiledCase.actor(office, "admin"), draft);
         assertThat(page.locator("chancery-process-editor[data-read-only][data-ready]")).isVisible();
-        NO_QUORUM.set(false);
         modeler.awaitState("unsaved");
+        String noQuorum = page.locator(".edit-unsaved p").last().innerText();
+        NO_QUORUM.set(false);
+        page.locator("#save-again").click();
+        assertThat(page.locator(".edit-unsaved p").last()).not().hasText(noQuorum);
         page.locator("[data-tab=timeline]").click();
         assertThat(page.locator(".edit-unsaved")).containsText("离开之前");
         assertThat(page.url()).contains("workbench/edit");

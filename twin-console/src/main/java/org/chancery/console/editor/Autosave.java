@@ -31,7 +31,7 @@ class Autosave extends Div {
     private transient OpenDraft open;
     private transient Unsaved unsaved = new Unsaved();
 
-    /** Whether the last refusal passes by itself, as a lost quorum does. */
+    /** Whether the last refusal passes by itself, as a lost quorum does, or another window's save. */
     private boolean passing;
 
     private String reason = "";
@@ -63,8 +63,12 @@ class Autosave extends Div {
     /** @return whether the draft has other files than the editor was handed or has written */
     boolean follow(OpenDraft draft) {
         open = draft;
+        boolean behind = unsaved.isBehind(draft.files());
         showState();
-        return unsaved.isBehind(draft.files());
+        if (behind && passing) {
+            attempt();
+        }
+        return behind;
     }
 
     /** What an editor is to show: the draft's files, and what was not saved. */
@@ -107,6 +111,7 @@ class Autosave extends Div {
                     bench.refusals().text(refusal, getLocale()),
                     refusal instanceof EngineException.NoQuorum
                             || refusal instanceof EngineException.NotCurrent
+                            || refusal instanceof EngineException.AlreadyDone
                             || refusal instanceof EngineException.UnknownOutcome);
             return;
         }

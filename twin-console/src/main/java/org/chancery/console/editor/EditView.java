@@ -38,6 +38,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
     private transient OpenDraft open;
     private transient Shown shown;
     private FileEditor editor;
+    private boolean flushed;
 
     /** @param element as the address has it, not what was selected since */
     private record Shown(String draft, String file, String element, boolean editable) {}
@@ -47,7 +48,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
         autosave = new Autosave(bench, this::saved, this::reopen);
         findings = new FindingList(bench, this::select, this::mark);
         comments = new CommentList(bench, this::attempt, this::select, this::mark);
-        bar = new FileBar(this::go, this::add, this::remove, autosave.state());
+        bar = new FileBar(file -> afterFlush(() -> go(file)), this::add, this::remove, autosave.state());
         frame.addClassName("edit-frame");
         Div remarks = new Div(findings, comments);
         remarks.addClassName("edit-remarks");
@@ -82,7 +83,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
     /** Nobody leaves behind what is not saved, without having said so. */
     @Override
     public void beforeLeave(BeforeLeaveEvent event) {
-        if (editor == null) {
+        if (editor == null || flushed) {
             return;
         }
         boolean stays = event.getNavigationTarget() == EditView.class
@@ -150,8 +151,14 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
         }
     }
 
+    /** Once the editor has sent all that it had. */
     private void go(String file) {
-        UI.getCurrent().navigate(Tab.EDIT.address(open.id(), "file", file));
+        flushed = true;
+        try {
+            UI.getCurrent().navigate(Tab.EDIT.address(open.id(), "file", file));
+        } finally {
+            flushed = false;
+        }
     }
 
     private void add(NewFile kind, String name) {
