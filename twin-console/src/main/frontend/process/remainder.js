@@ -42,7 +42,7 @@ export class Remainder {
       const twin = kept.get(place);
       if (!twin) continue;
       const mend = (act) => this.#mends.push((now) => now.has(place) && act(now.get(place), now));
-      if (node instanceof Element) compareValues(node, twin, mend);
+      if (node instanceof Element && compareValues(node, twin, mend)) continue;
       findLost(node, (child) => kept.has(placeOf.get(child)) && placeOf.get(child), mend);
       for (const added of keepAdded ? [] : twin.children) {
         if ([added, ...added.querySelectorAll('*')].some((part) => had.has(placeOf.get(part)))) continue;
@@ -60,6 +60,7 @@ export class Remainder {
   }
 }
 
+/** @returns whether all of its content is put back at once */
 function compareValues(element, twin, mend) {
   const all = new Map([...twin.attributes, ...element.attributes].map((one) => [`${one.namespaceURI} ${one.localName}`, one]));
   for (const { namespaceURI, localName, name } of all.values()) {
@@ -72,10 +73,13 @@ function compareValues(element, twin, mend) {
       else later.setAttributeNS(namespaceURI, name, value(element));
     });
   }
-  const body = (of) => (of.childElementCount === 0 ? of.textContent : undefined);
-  if (body(element)?.trim() && body(twin) !== undefined && body(element) !== body(twin)) {
-    mend((later) => body(later) === body(twin) && (later.textContent = body(element)));
+  // Text between elements it would gather in front of them.
+  const worded = [...element.childNodes].some((child) => child instanceof Text && child.data.trim());
+  if (worded && element.innerHTML !== twin.innerHTML) {
+    mend((later) => later.innerHTML === twin.innerHTML && later.replaceChildren(...element.cloneNode(true).childNodes));
+    return true;
   }
+  return false;
 }
 
 /** Each goes back behind the last of its elder siblings that is still there. */
