@@ -131,9 +131,9 @@ class Autosave extends Div {
     }
 
     private void tell(String title) {
-        Div ways = new Div(button("save-again", "edit.unsaved.retry", this::write));
+        Div ways = new Div(button("edit.unsaved.retry", "save-again", this::write));
         unsaved.texts().keySet().forEach(file -> ways.add(download(file)));
-        ways.add(button("give-up", "edit.unsaved.give-up", () -> {
+        ways.add(button("edit.unsaved.give-up", "give-up", () -> {
             unsaved = new Unsaved();
             showState();
             givenUp.run();
@@ -162,7 +162,7 @@ class Autosave extends Div {
         return new Anchor(latest, getTranslation("edit.unsaved.download", file));
     }
 
-    private NativeButton button(String id, String key, Runnable act) {
+    private NativeButton button(String key, String id, Runnable act) {
         NativeButton button = new NativeButton(getTranslation(key), click -> act.run());
         button.setId(id);
         button.addClassName("action");

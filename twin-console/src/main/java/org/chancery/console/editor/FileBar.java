@@ -59,7 +59,7 @@ class FileBar extends Div {
             ofFiles.add(menu(
                     "edit.remove",
                     new Paragraph(getTranslation("edit.remove.hint", file)),
-                    button("remove-file", "edit.remove.do", remove)));
+                    button("edit.remove.do", "remove-file", remove)));
         }
     }
 
@@ -67,7 +67,7 @@ class FileBar extends Div {
         Map<String, String> options = new LinkedHashMap<>();
         files.stream()
                 .sorted(Comparator.comparing(name -> SUFFIXES.indexOf(Editors.suffix(name))))
-                .forEach(name -> options.put(name, getTranslation("edit.kind" + Editors.suffix(name)) + " · " + name));
+                .forEach(name -> options.put(name, kindOf(name) + " · " + name));
         Choice choice = new Choice(options, file);
         choice.setId("edit-file");
         choice.getElement().addPropertyChangeListener("value", change -> choose.accept(choice.value()));
@@ -77,7 +77,7 @@ class FileBar extends Div {
     private NativeDetails adding(List<String> files) {
         Map<String, String> kinds = new LinkedHashMap<>();
         for (NewFile kind : NewFile.values()) {
-            kinds.put(kind.name(), getTranslation("edit.kind" + kind.file("")));
+            kinds.put(kind.name(), kindOf(kind.file("")));
         }
         Choice kind = new Choice(kinds);
         kind.setId("new-kind");
@@ -89,7 +89,7 @@ class FileBar extends Div {
         Paragraph problem = new Paragraph();
         problem.addClassName("edit-problem");
         problem.getElement().setAttribute("role", "alert");
-        return menu("edit.add", chosen, name, problem, button("add-file", "edit.add.do", () -> {
+        return menu("edit.add", chosen, name, problem, button("edit.add.do", "add-file", () -> {
             NewFile wanted = NewFile.valueOf(kind.value());
             if (!NewFile.isName(name.value())) {
                 problem.setText(getTranslation("edit.add.name.wrong"));
@@ -101,6 +101,10 @@ class FileBar extends Div {
         }));
     }
 
+    private String kindOf(String file) {
+        return getTranslation("edit.kind." + Editors.suffix(file).substring(1));
+    }
+
     private NativeDetails menu(String key, Component... content) {
         NativeDetails menu = new NativeDetails(getTranslation(key), new Div(content));
         menu.addClassName("edit-menu");
@@ -109,7 +113,7 @@ class FileBar extends Div {
         return menu;
     }
 
-    private NativeButton button(String id, String key, Runnable act) {
+    private NativeButton button(String key, String id, Runnable act) {
         NativeButton button = new NativeButton(getTranslation(key), click -> act.run());
         button.setId(id);
         button.addClassNames("action", "primary");
