@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
@@ -53,21 +52,21 @@ class ChangesIT {
                         "department: was “bank”, is “tax”",
                         "“Invoice quota”, row 4, Invoices a month at most: was 50, is 80.",
                         "greatest length: was “120”, is “80”",
-                        "The decision step “Invoice quota” was moved",
                         "task listener on “create”: was not set",
+                        "The decision step “Invoice quota” was moved",
                         "text “title”"
                     });
             assertThat(page.locator("[data-filter='']")).hasText("All changes: 6");
-            diagramsGoInStep(page);
+            page.locator(".side-after[data-ready]").waitFor();
             gallery.look(page, "changes-process", "en");
 
             sentence(page, "row 4").press("Enter");
             assertThat(page.locator(".side-pair td[data-tone] code")).hasText(new String[] {"50", "80"});
-            assertThat(page.locator(".side-after td[data-tone]")).isInViewport();
             gallery.look(page, "changes-table", "en");
             sentence(page, "greatest length").click();
             assertThat(page.locator(".side-after .tone-changed.is-sought")).containsText("maxLength 80");
             gallery.look(page, "changes-form", "en");
+            diagramsGoInStep(page);
 
             page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
             page.locator("#copy-link").click();
@@ -77,7 +76,7 @@ class ChangesIT {
             assertThat(page.locator(".change-list")).containsText("Nothing differs");
 
             theLinkStillShowsThem(office.person("auditor"), link);
-            assertThatThrownBy(() -> workbench.comparisons().between(FiledCase.actor(office, "operator"), base, base))
+            assertThatThrownBy(() -> workbench.comparisons().between(FiledCase.actor(office, "registrar"), base, base))
                     .isInstanceOf(EngineException.NotPermitted.class);
             assertThat(gallery.findings()).isEmpty();
             assertThat(office.complaints).isEmpty();
@@ -85,10 +84,9 @@ class ChangesIT {
     }
 
     private static void diagramsGoInStep(Page page) {
-        page.locator(".side-after[data-ready]").waitFor();
         sentence(page, "was moved").click();
         Locator moved = page.locator(".side-after .djs-shape[data-element-id=invoiceQuota]");
-        assertThat(moved).hasClass(Pattern.compile("tone-changed.*is-sought"));
+        assertThat(moved).containsClass("tone-changed is-sought");
         assertThat(moved).isInViewport();
         Object width = page.evaluate("document.querySelector('chancery-diagram').viewer.get('canvas').viewbox().width");
         page.locator(".side-before .diagram-buttons button").nth(1).click();

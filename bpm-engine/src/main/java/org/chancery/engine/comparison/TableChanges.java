@@ -51,6 +51,7 @@ final class TableChanges {
         private void fill(Part rule, String place, List<Part> columns) {
             List<Fact> entries = rule.take(place);
             if (entries.size() != columns.size()) {
+                rule.add("misfit " + place, new Fact("misfit", place, "", "", false));
                 entries.forEach(entry -> rule.add(place, entry));
                 return;
             }

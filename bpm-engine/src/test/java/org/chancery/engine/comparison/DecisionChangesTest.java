@@ -95,6 +95,12 @@ class DecisionChangesTest {
     }
 
     @Test
+    void aRowThatLosesItsOnlyResultIsTold() {
+        assertThat(told("<outputEntry><text>50</text></outputEntry>", ""))
+                .containsExactly("CHANGES Row 3 of “Quota”, cells that do not fit the columns (outputEntry): added.");
+    }
+
+    @Test
     void anEmptyTestIsADash() {
         assertThat(told(entry("-"), "<inputEntry id='new'><text/></inputEntry>")).isEmpty();
     }
