@@ -85,7 +85,7 @@ public interface Backtests {
             Optional<Result> result) {}
 
     /**
-     * @param outcomes of the changed cases, those with another status, end event or output of a decision
+     * @param outcomes of the changed cases that have ended, those with another status, end event or output of a decision
      * @param median change of the time from filing to end, among the cases in which it changes
      * @param kinds the most frequent first, as are {@code doubts} and {@code assumed}
      * @param concealed how many cases only whoever may see every case finds in the list
@@ -124,8 +124,17 @@ public interface Backtests {
         UNDECIDED
     }
 
-    /** @param differences twenty at most; of an undecided case, those that were certain before the doubt arose */
-    record Case(String number, Instant filed, Verdict verdict, List<Difference> differences, Optional<Doubt> doubt) {}
+    /**
+     * @param open whether it has not ended, and is compared as it would stand now
+     * @param differences twenty at most; of an undecided case, those that were certain before the doubt arose
+     */
+    record Case(
+            String number,
+            Instant filed,
+            boolean open,
+            Verdict verdict,
+            List<Difference> differences,
+            Optional<Doubt> doubt) {}
 
     /** Before and after as its kind says; empty if there is no such value. */
     record Difference(Change change, String before, String after) {}

@@ -75,7 +75,7 @@ class BacktestIT {
         page.locator("#backtest-open").check();
         page.locator("#backtest-start").press("Enter");
 
-        assertThat(page.locator(".backtest-headline")).containsText("22 of 22 cases would change");
+        assertThat(page.locator(".backtest-headline")).containsText("22 of 22 cases would change, 0 of them");
         assertThat(page.locator(".backtest-headline")).containsText("the median is +4 h");
         assertThat(page.locator(".backtest-summary")).isFocused();
         assertThat(page.locator(".backtest-summary .tile-amount")).hasText(new String[] {"0", "21", "1", "0", "0"});

@@ -88,9 +88,10 @@ final class Comparison {
         for (String output : both(then, now)) {
             List<String> one = then.getOrDefault(output, List.of());
             List<String> other = now.getOrDefault(output, List.of());
-            if (after.doubt.isPresent()) { // it may yet have come to the rest
-                one = one.subList(0, Math.min(one.size(), other.size()));
-            }
+            // one that has not come to its end may yet come to the rest
+            int common = Math.min(one.size(), other.size());
+            one = after.ended.isEmpty() ? one.subList(0, common) : one;
+            other = before.ended.isEmpty() ? other.subList(0, common) : other;
             if (one.equals(other)) {
                 continue;
             }

@@ -35,7 +35,7 @@ final class Examiner {
     Tried examine(Filed filed, boolean first) {
         Past past = new Past(service, filed.read());
         if (past.byHand) {
-            return undecided(filed, new Doubt(Reason.BY_HAND, "", ""));
+            return undecided(filed, past, new Doubt(Reason.BY_HAND, "", ""));
         }
         Optional<Doubt> doubt = Optional.empty();
         for (int version : past.versions) {
@@ -55,12 +55,12 @@ final class Examiner {
             doubt = again.doubt.filter(why -> why.reason() == Reason.NOT_INTERPRETED);
         }
         Reason otherwise = past.migrated ? Reason.MIGRATED : Reason.NOT_REPRODUCED;
-        return undecided(filed, doubt.orElse(new Doubt(otherwise, "", "")));
+        return undecided(filed, past, doubt.orElse(new Doubt(otherwise, "", "")));
     }
 
     private Tried compare(Filed filed, Past past, Plan own, Course before) {
         if (before.doubt.isPresent()) {
-            Case one = undecided(filed, before.doubt.get()).of();
+            Case one = undecided(filed, past, before.doubt.get()).of();
             return new Tried(one, Optional.empty(), Set.of(), before.readWithheld, before.askedHabits);
         }
         Course after = Trial.of(setting, past, own, draft);
@@ -72,15 +72,16 @@ final class Examiner {
         }
         Verdict verdict = doubt.isPresent() ? Verdict.UNDECIDED : past.hasEnded() ? both.verdict() : Verdict.CHANGED;
         return new Tried(
-                new Case(filed.number(), filed.at(), verdict, both.differences(), doubt),
+                new Case(filed.number(), filed.at(), !past.hasEnded(), verdict, both.differences(), doubt),
                 both.longer(),
                 after.assumed,
                 before.readWithheld || after.readWithheld,
                 before.askedHabits || after.askedHabits);
     }
 
-    private static Tried undecided(Filed filed, Doubt doubt) {
-        Case one = new Case(filed.number(), filed.at(), Verdict.UNDECIDED, List.of(), Optional.of(doubt));
+    private static Tried undecided(Filed filed, Past past, Doubt doubt) {
+        Case one = new Case(
+                filed.number(), filed.at(), !past.hasEnded(), Verdict.UNDECIDED, List.of(), Optional.of(doubt));
         return new Tried(one, Optional.empty(), Set.of(), false, false);
     }
 

@@ -54,6 +54,7 @@ final class Tally {
         one.doubt().ifPresent(doubt -> doubts.merge(doubt, 1, Integer::sum));
         tried.longer().ifPresent(longer::add);
         if (one.doubt().isEmpty()
+                && !one.open()
                 && one.differences().stream()
                         .anyMatch(difference -> OUTCOMES.contains(difference.change().kind()))) {
             outcomes++;
@@ -64,6 +65,7 @@ final class Tally {
         listed.add(new Case(
                 one.number(),
                 one.filed(),
+                one.open(),
                 one.verdict(),
                 one.differences().stream().limit(MOST_DIFFERENCES).toList(),
                 one.doubt()));

@@ -107,6 +107,7 @@ public class BacktestView extends DraftScreen {
         Span words = new Span();
         NativeButton cancel = new NativeButton(
                 t("backtest.cancel"), click -> attempt(() -> backtests().cancel(draft.actor(), run.id())));
+        cancel.addClassName("action");
         cancel.setId("backtest-cancel");
         Div progress = new Div();
         progress.addClassName("backtest-progress");

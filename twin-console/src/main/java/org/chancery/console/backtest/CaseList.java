@@ -64,6 +64,9 @@ class CaseList extends Section {
             Span number = new Span(one.number());
             number.addClassName("case-number");
             Div filed = new Div(bench.time().day(one.filed(), getLocale()));
+            if (one.open()) {
+                filed.add(new Div(getTranslation("backtest.still-open")));
+            }
             filed.addClassName("muted");
             rows.row(new Div(number, filed), new Span(verdict(one.verdict())), differences(one))
                     .getElement()

@@ -42,7 +42,7 @@ class OrderForm extends Div {
         Choice period = new Choice(periods, "365");
         Choice most = new Choice(numbers, "1000");
         start.setId("backtest-start");
-        start.addClassName("primary");
+        start.addClassNames("action", "primary");
         start.addClickListener(click ->
                 chosen.accept(new Chosen(Integer.parseInt(period.value()), Integer.parseInt(most.value()), open)));
         add(
@@ -56,7 +56,9 @@ class OrderForm extends Div {
         choice.setId("backtest-" + name);
         NativeLabel label = new NativeLabel(getTranslation("backtest." + name));
         label.setFor(choice);
-        return new Div(label, choice);
+        Div field = new Div(label, choice);
+        field.addClassName("ground-field");
+        return field;
     }
 
     void allow(boolean allowed) {

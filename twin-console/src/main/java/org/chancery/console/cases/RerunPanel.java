@@ -86,7 +86,8 @@ class RerunPanel extends Div {
         for (int i = 0; i < rerun.inputs().size(); i++) {
             Rerun.Input input = rerun.inputs().get(i);
             String name = i < inputs.size() ? inputs.get(i).title(texts) : input.name();
-            facts.fact(name, value(input.state(), input.value()));
+            String field = i < inputs.size() ? inputs.get(i).expression() : "";
+            facts.fact(name, value(field, input.state(), input.value()));
         }
         for (Rerun.Output output : rerun.outputs()) {
             String name = table.stream()
@@ -95,11 +96,12 @@ class RerunPanel extends Div {
                     .map(column -> column.title(texts))
                     .findFirst()
                     .orElse(output.name());
-            String then = value(output.state(), output.value());
+            String then = value(output.name(), output.state(), output.value());
+            String now = value(output.name(), output.state(), output.now());
             boolean differs = rerun.finding() == Rerun.Finding.DIFFERENT && !output.now().equals(output.value());
             facts.fact(
                     getTranslation("rerun.output", name),
-                    differs ? getTranslation("rerun.output.now", then, value(output.state(), output.now())) : then);
+                    differs ? getTranslation("rerun.output.now", then, now) : then);
         }
         return facts;
     }
@@ -122,11 +124,13 @@ class RerunPanel extends Div {
                 .collect(Collectors.joining("; "));
     }
 
-    private String value(Rerun.State state, String value) {
+    private String value(String field, Rerun.State state, String value) {
         if (state == Rerun.State.WITHHELD || state == Rerun.State.CHANGED) {
             return getTranslation("rerun.value." + state);
         }
-        return List.of("true", "false", "null").contains(value) ? getTranslation("rerun.value." + value) : value;
+        return List.of("true", "false", "null").contains(value)
+                ? getTranslation("rerun.value." + value)
+                : texts.getOrDefault("option." + field + "." + value, value);
     }
 
     private Component marked(Decision decision, Rerun rerun) {
