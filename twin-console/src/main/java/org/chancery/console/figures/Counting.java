@@ -7,6 +7,8 @@ import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.chancery.console.shell.Refusals;
@@ -20,16 +22,27 @@ class Counting extends Div {
 
     private static final long serialVersionUID = 1;
 
+    private static final long BETWEEN_REPORTS = Duration.ofMillis(500).toNanos();
+
+    /** Is told how far a count has come. */
+    interface Progress {
+
+        /** @return whether anybody still waits for it */
+        boolean goesOn(long done, long all);
+    }
+
     private final transient Refusals refusals;
     private final Paragraph status = new Paragraph();
     private final Div result = new Div();
     private transient Supplier<Runnable> wanted;
+    private volatile long turns;
     private boolean busy;
 
     Counting(Refusals refusals) {
         this.refusals = refusals;
         status.addClassNames("hint", "counting");
         status.getElement().setAttribute("role", "status");
+        addDetachListener(left -> turns++);
         add(status, result);
     }
 
@@ -38,14 +51,21 @@ class Counting extends Div {
      * @param counted what to say once it is done
      */
     <T> void show(Supplier<T> count, Function<T, Component> view, String counted) {
+        follow(progress -> count.get(), view, counted);
+    }
+
+    /** The same for a count that tells how far it is, and stops when something else is asked for. */
+    <T> void follow(Function<Progress, T> count, Function<T, Component> view, String counted) {
+        UI page = UI.getCurrent();
         HtmlComponent progress = new HtmlComponent("progress");
         progress.getElement().setAttribute("aria-hidden", "true");
         status.removeAll();
         status.add(progress, new Span(getTranslation("figures.counting")));
         result.removeAll();
+        long turn = ++turns;
         wanted = () -> {
             try {
-                T figures = count.get();
+                T figures = count.apply(reporting(page, progress, turn));
                 return () -> done(counted, view.apply(figures));
             } catch (RuntimeException e) {
                 EngineException refusal =
@@ -54,8 +74,23 @@ class Counting extends Div {
             }
         };
         if (!busy) {
-            begin(UI.getCurrent());
+            begin(page);
         }
+    }
+
+    private Progress reporting(UI page, HtmlComponent bar, long turn) {
+        AtomicLong reported = new AtomicLong(System.nanoTime());
+        return (done, all) -> {
+            if (System.nanoTime() - reported.get() > BETWEEN_REPORTS) {
+                reported.set(System.nanoTime());
+                try {
+                    page.access(() -> bar.getElement().setAttribute("max", "" + all).setAttribute("value", "" + done));
+                } catch (UIDetachedException gone) {
+                    return false;
+                }
+            }
+            return turn == turns;
+        };
     }
 
     private void begin(UI page) {

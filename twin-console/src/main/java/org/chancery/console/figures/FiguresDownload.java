@@ -58,7 +58,7 @@ class FiguresDownload {
             @RequestParam(defaultValue = "") String window,
             @RequestParam(defaultValue = "zh") String language) {
         Locale locale = Locale.forLanguageTag(language);
-        Period period = Window.of(window).period(clock.instant(), time.zone());
+        Period period = Range.of(window, clock.instant(), time.zone()).period();
         List<Step> steps = figures().steps(SignedIn.actor(), service, model, period);
         Version version = new Processes(engine.models(), texts, locale)
                 .exactly(service, model)

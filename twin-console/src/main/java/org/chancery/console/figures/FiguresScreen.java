@@ -1,6 +1,7 @@
 package org.chancery.console.figures;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -11,15 +12,18 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.RouterLink;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Screen;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Models.Version;
 import org.chancery.engine.Statistics.Period;
 
 /** A screen of figures: rows of choices, all of which the address holds, above what is counted for them. */
@@ -62,7 +66,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         choices.removeAll();
         show();
         if (entered) { // the link that had the focus was drawn anew
-            Stream.of("service", "model", "window", "show")
+            Stream.of("service", "model", "window", "show", "against")
                     .filter(name -> !before.getParameters(name).equals(address.getParameters(name)))
                     .findFirst()
                     .ifPresent(name -> getElement()
@@ -75,12 +79,43 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         return address.getSingleParameter(name).orElse("");
     }
 
+    /** Services and their versions; empty, and said so, if nothing is deployed. */
+    Optional<Version> offerVersions(Processes processes) {
+        Optional<Version> nearest = processes.nearest(chosen("service"), chosen("model"));
+        nearest.ifPresentOrElse(
+                version -> {
+                    offer("service", processes.titles(), version.key());
+                    offer("model", processes.versions(version.key()), version.sha256());
+                },
+                () -> counting.show(() -> "figures.no-models", key -> empty(t(key)), ""));
+        return nearest;
+    }
+
     Window offerWindows() {
         Window chosen = Window.of(chosen("window"));
+        offer("window", windows(), chosen.code);
+        return chosen;
+    }
+
+    /** The windows, and days of one's own. */
+    Range offerRanges(Instant now) {
+        Range range = Range.of(chosen("window"), now, time.zone());
+        Map<String, String> all = windows();
+        String days = time.date(range.period().from()) + ".."
+                + time.date(range.period().until().minusMillis(1));
+        all.put(days, t("figures.window.days"));
+        offer("window", all, range.code());
+        if (range.code().equals(days)) {
+            choices.add(new DaysForm(
+                    range, time, other -> UI.getCurrent().navigate(getClass(), with("window", other.code()))));
+        }
+        return range;
+    }
+
+    private Map<String, String> windows() {
         Map<String, String> all = new LinkedHashMap<>();
         Stream.of(Window.values()).forEach(window -> all.put(window.code, t("figures.window." + window)));
-        offer("window", all, chosen.code);
-        return chosen;
+        return all;
     }
 
     /** @param options words by value, in their order */
@@ -114,9 +149,22 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         return t("figures.counted", time.minute(period.from(), getLocale()), time.second(period.until(), getLocale()));
     }
 
-    Paragraph download(String file, Map<String, String> query) {
-        Anchor link = new Anchor(
-                "exports/" + file + ".csv?" + QueryParameters.simple(query).getQueryString(), t("figures.csv." + file));
+    /** How the address of a download names these. */
+    Map<String, String> query(Version version, Range range) {
+        return Map.of(
+                "service", version.key(),
+                "model", version.sha256(),
+                "window", range.code(),
+                "language", getLocale().getLanguage());
+    }
+
+    Paragraph download(String table, Map<String, String> query) {
+        return download(table + ".csv", t("figures.csv." + table), query);
+    }
+
+    Paragraph download(String file, String words, Map<String, String> query) {
+        Anchor link =
+                new Anchor("exports/" + file + "?" + QueryParameters.simple(query).getQueryString(), words);
         link.setRouterIgnore(true);
         link.getElement().setAttribute("download", true).setAttribute("data-icon", "download");
         return new Paragraph(link);

@@ -41,6 +41,18 @@ class HeatMap extends Div {
         };
     }
 
+    /** A duration with the sign of its standing, which is also said to those who hear it. */
+    static Span judged(Standing standing, String duration) {
+        if (standing == Standing.UNJUDGED) {
+            return new Span(duration);
+        }
+        Span judged = drawn(Heat.of(standing, duration));
+        String said = judged.getTranslation("figures.standing." + standing);
+        judged.setTitle(said);
+        judged.getElement().setAttribute("role", "img").setAttribute("aria-label", duration + ", " + said);
+        return judged;
+    }
+
     /** As it stands on the diagram. */
     static Span drawn(Note note) {
         Span drawn = new Span(note.text());

@@ -1,6 +1,5 @@
 package org.chancery.console.figures;
 
-import org.chancery.console.diagram.Diagram;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -10,10 +9,12 @@ import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.access.SignedIn;
+import org.chancery.console.diagram.Diagram;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.OfficeTime;
@@ -23,6 +24,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Models.Version;
 import org.chancery.engine.Shards;
+import org.chancery.engine.Statistics;
 import org.chancery.engine.Statistics.Period;
 import org.chancery.engine.Statistics.Step;
 
@@ -54,26 +56,51 @@ public class HeatView extends FiguresScreen {
     @Override
     void show() {
         Processes processes = new Processes(engine.models(), texts, getLocale());
-        processes
-                .nearest(chosen("service"), chosen("model"))
-                .ifPresentOrElse(
-                        version -> show(processes, version),
-                        () -> counting.show(() -> "figures.no-models", key -> empty(t(key)), ""));
+        offerVersions(processes).ifPresent(version -> show(processes, version));
     }
 
     private void show(Processes processes, Version version) {
         Actor actor = SignedIn.actor();
-        offer("service", processes.titles(), version.key());
-        offer("model", processes.versions(version.key()), version.sha256());
         Heat heat = offerHeats(actor);
-        Window window = heat == Heat.NOW ? Window.MINUTES : offerWindows();
-        Period period = window.period(clock.instant(), time.zone());
+        Optional<Version> other = heat == Heat.DURATION ? offerOthers(processes, version) : Optional.empty();
+        Range range = heat == Heat.NOW
+                ? Range.of(Window.MINUTES.code, clock.instant(), time.zone())
+                : offerRanges(clock.instant());
+        Period period = range.period();
+        Statistics statistics = engine.workplace().statistics();
         counting.show(
-                () -> engine.workplace().statistics().steps(actor, version.key(), version.sha256(), period),
-                steps -> figures(version, heat, window, steps),
+                () -> Stream.concat(Stream.of(version), other.stream())
+                        .map(one -> statistics.steps(actor, one.key(), one.sha256(), period))
+                        .toList(),
+                counted -> {
+                    Div shown = new Div();
+                    other.ifPresent(one -> shown.add(new VersionsTable(
+                            side(processes, one, counted.getLast()), side(processes, version, counted.getFirst()))));
+                    shown.add(figures(version, heat, range, counted.getFirst()));
+                    return shown;
+                },
                 heat == Heat.NOW
                         ? t("figures.counted.now", time.second(period.until(), getLocale()))
                         : counted(period));
+    }
+
+    /** The version to set beside this one, if one is chosen. */
+    private Optional<Version> offerOthers(Processes processes, Version version) {
+        Map<String, String> others = new LinkedHashMap<>(Map.of("", t("figures.against.none")));
+        others.putAll(processes.versions(version.key()));
+        others.remove(version.sha256());
+        String chosen = others.containsKey(chosen("against")) ? chosen("against") : "";
+        if (others.size() > 1) {
+            offer("against", others, chosen);
+        }
+        return processes.exactly(version.key(), chosen);
+    }
+
+    private VersionsTable.Side side(Processes processes, Version version, List<Step> steps) {
+        return new VersionsTable.Side(
+                processes.versions(version.key()).get(version.sha256()),
+                steps,
+                step -> texts.element(version.definitionId(), step.element(), step.name(), getLocale()));
     }
 
     private Heat offerHeats(Actor actor) {
@@ -84,7 +111,7 @@ public class HeatView extends FiguresScreen {
         return chosen;
     }
 
-    private Component figures(Version version, Heat heat, Window window, List<Step> steps) {
+    private Component figures(Version version, Heat heat, Range range, List<Step> steps) {
         if (steps.isEmpty()) {
             return empty(t("figures.no-steps"));
         }
@@ -110,13 +137,7 @@ public class HeatView extends FiguresScreen {
                     new StepTable(
                             listed, heat, step -> texts.element(definition, step.element(), step.name(), getLocale())));
         }
-        figures.add(download(
-                "steps",
-                Map.of(
-                        "service", version.key(),
-                        "model", version.sha256(),
-                        "window", window.code,
-                        "language", getLocale().getLanguage())));
+        figures.add(download("steps", query(version, range)));
         return figures;
     }
 }

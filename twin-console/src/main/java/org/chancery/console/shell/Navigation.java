@@ -45,6 +45,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.erasures", "erasures", Group.WORK, "erase", DATA_OFFICER),
             item("nav.figures", "figures", Group.SUPERVISION, "chart", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
             item("nav.heatmap", "heatmap", Group.SUPERVISION, "heat", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
+            item("nav.insights", "insights", Group.SUPERVISION, "search", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
             item("nav.substitutions", "substitutions", Group.PERSONAL, "move", CLERK, SUPERVISOR, ADMINISTRATOR),
             item("nav.organisation", "organisation", Group.SUPERVISION, "people", SUPERVISOR, AUDITOR, ADMINISTRATOR),
             item("nav.deadlines", "deadlines", Group.SUPERVISION, "clock", SUPERVISOR),

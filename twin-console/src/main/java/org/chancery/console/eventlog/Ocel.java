@@ -1,0 +1,154 @@
+package org.chancery.console.eventlog;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.chancery.engine.CaseHistory;
+import org.chancery.engine.CaseHistory.Kind;
+import org.chancery.engine.CaseHistory.Ruling;
+import org.chancery.engine.CaseHistory.Visit;
+
+/**
+ * Cases as the objects and events of OCEL 2.0, in records that have the members of its JSON format. The formats want
+ * types, objects and events apart, and cases bring them mixed: so they wait on the disk until all are read.
+ */
+final class Ocel implements AutoCloseable {
+
+    record Declared(String name, String type) {}
+
+    record Type(String name, List<Declared> attributes) {}
+
+    /** @param qualifier the type of the object, with which its id begins too */
+    record Relationship(String objectId, String qualifier) {}
+
+    /** The published JSON schema admits only text as a value, whatever type is declared. */
+    record Value(String name, String value) {}
+
+    record TimedValue(String name, String time, String value) {}
+
+    record Item(String id, String type, List<TimedValue> attributes, List<Relationship> relationships) {}
+
+    record Event(String id, String type, String time, List<Value> attributes, List<Relationship> relationships) {}
+
+    static final List<Type> OBJECT_TYPES = List.of(
+            type("case", "outcome", "shard"),
+            type("task", "element"),
+            type("department"),
+            type("model", "service", "model_sha256"),
+            type("decision", "key", "decision_sha256"),
+            type("rule"));
+
+    private static final List<Declared> EVENT_ATTRIBUTES = List.of(
+            new Declared("ledger_index", "integer"), new Declared("step", "string"), new Declared("lifecycle", "string"));
+
+    final Spool<Item> objects = new Spool<>(Item.class);
+    final Spool<Event> events = new Spool<>(Event.class);
+
+    private final EventLog log;
+    private final SortedSet<String> activities = new TreeSet<>();
+
+    /** Of the objects that cases share; there are as many as the models have. */
+    private final Set<String> shared = new HashSet<>();
+
+    Ocel(EventLog log) {
+        this.log = log;
+    }
+
+    List<Type> eventTypes() {
+        return activities.stream().map(name -> new Type(name, EVENT_ATTRIBUTES)).toList();
+    }
+
+    void add(CaseHistory history) {
+        Relationship model = share(
+                "model:" + log.sha256(), List.of(fixed("service", log.service()), fixed("model_sha256", log.sha256())));
+        Relationship theCase = object(
+                "case:" + history.pseudonym(),
+                List.of(
+                        fixed("shard", history.shard()),
+                        new TimedValue(
+                                "outcome",
+                                history.ended().toString(),
+                                history.outcome().name())),
+                List.of(model));
+        List<List<Relationship>> concerned = new ArrayList<>();
+        for (Visit visit : history.visits()) {
+            String task = "task:" + history.pseudonym() + ":" + concerned.size();
+            concerned.add(Stream.concat(Stream.of(theCase, model), objectsOf(visit, task, theCase).stream())
+                    .distinct()
+                    .toList());
+        }
+        Lifecycle lifecycle = new Lifecycle(history);
+        int number = 0;
+        for (CaseHistory.Event event : history.events()) {
+            String id = history.shard() + ":" + event.entry() + ":" + history.pseudonym() + ":" + number++;
+            event(id, event, history.visits().get(event.visit()), lifecycle.next(event), concerned.get(event.visit()));
+        }
+    }
+
+    private List<Relationship> objectsOf(Visit visit, String task, Relationship theCase) {
+        List<Relationship> all = new ArrayList<>();
+        visit.step().departments().forEach(department -> all.add(share("department:" + department, List.of())));
+        if (visit.step().kind() == Kind.TASK) {
+            all.add(object(
+                    task,
+                    List.of(fixed("element", visit.step().element())),
+                    Stream.concat(Stream.of(theCase), all.stream()).toList()));
+        }
+        for (Ruling ruling : visit.rulings()) {
+            String decision = ruling.decision() + ":" + ruling.sha256();
+            all.add(share(
+                    "decision:" + decision,
+                    List.of(fixed("key", ruling.decision()), fixed("decision_sha256", ruling.sha256()))));
+            ruling.rules().forEach(rule -> all.add(share("rule:" + decision + ":" + rule, List.of())));
+        }
+        return all;
+    }
+
+    /** OCEL knows no lifecycle: what is no completion is an activity of its own. */
+    private void event(String id, CaseHistory.Event event, Visit visit, String transition, List<Relationship> with) {
+        String activity = Xml.sayable(log.name(visit.step()))
+                + (transition.equals(Lifecycle.COMPLETE) ? "" : " (" + transition + ")");
+        activities.add(activity);
+        List<Value> values = List.of(
+                new Value("ledger_index", String.valueOf(event.entry())),
+                new Value("step", visit.step().element()),
+                new Value("lifecycle", transition));
+        events.add(new Event(id, activity, event.at().toString(), values, with));
+    }
+
+    private Relationship share(String id, List<TimedValue> attributes) {
+        return shared.add(id) ? object(id, attributes, List.of()) : to(id);
+    }
+
+    private Relationship object(String id, List<TimedValue> attributes, List<Relationship> relationships) {
+        objects.add(new Item(id, to(id).qualifier(), attributes, relationships));
+        return to(id);
+    }
+
+    private static Relationship to(String id) {
+        return new Relationship(id, id.substring(0, id.indexOf(':')));
+    }
+
+    /** The standard dates what never changes to the epoch. */
+    private static TimedValue fixed(String name, String value) {
+        return new TimedValue(name, Instant.EPOCH.toString(), value);
+    }
+
+    private static Type type(String name, String... attributes) {
+        return new Type(
+                name,
+                Stream.of(attributes).map(one -> new Declared(one, "string")).toList());
+    }
+
+    @Override
+    public void close() {
+        try (objects) {
+            events.close();
+        }
+    }
+}

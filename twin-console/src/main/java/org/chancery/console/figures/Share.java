@@ -1,0 +1,15 @@
+package org.chancery.console.figures;
+
+import com.vaadin.flow.component.html.Span;
+
+/** A percentage with a bar of that length. */
+class Share extends Span {
+
+    private static final long serialVersionUID = 1;
+
+    Share(long part, long whole) {
+        addClassName("share");
+        getStyle().set("--share", (whole == 0 ? 0 : Math.round(100.0 * part / whole)) + "%");
+        setText(new Amounts(getLocale()).share(part, whole));
+    }
+}
