@@ -45,6 +45,9 @@
     <canonicalization.version>1.1</canonicalization.version>
     <zstd.version>1.5.7-4</zstd.version>
     <jsqlparser.version>5.4</jsqlparser.version>
+    <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
+    <jsoup.version>1.22.2</jsoup.version>
+    <json-schema.version>3.0.6</json-schema.version>
     <archunit.version>1.5.0</archunit.version>
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.3</axe.version>

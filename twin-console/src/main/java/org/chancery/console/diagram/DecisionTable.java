@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Decision;
@@ -50,7 +51,7 @@ public class DecisionTable extends Div {
         Element caption = child(table, "caption", "");
         child(caption, "strong", decision.title(texts));
         if (decision.isTable()) {
-            child(caption, "span", policy());
+            child(caption, "span", policy(decision, this::getTranslation));
             head(child(child(table, "thead", ""), "tr", ""), texts);
             body(child(table, "tbody", ""), texts);
         } else {
@@ -87,14 +88,15 @@ public class DecisionTable extends Div {
         }
     }
 
-    private String policy() {
+    /** A table's hit policy in words. @param words translates a key */
+    public static String policy(Decision decision, UnaryOperator<String> words) {
         if (!POLICIES.contains(decision.hitPolicy())) {
             return decision.hitPolicy();
         }
         String policy = decision.hitPolicy().equals("COLLECT") && AGGREGATIONS.contains(decision.aggregation())
                 ? decision.aggregation()
                 : decision.hitPolicy();
-        return getTranslation(
+        return words.apply(
                 "decision-table.policy." + policy.toLowerCase(Locale.ROOT).replace(' ', '-'));
     }
 

@@ -33,15 +33,20 @@ final class Ocel implements AutoCloseable {
 
     record Item(String id, String type, List<TimedValue> attributes, List<Relationship> relationships) {}
 
+    /** @param id the shard, the index of the ledger's entry, the case and a number, with colons between */
     record Event(String id, String type, String time, List<Value> attributes, List<Relationship> relationships) {}
 
+    /**
+     * What the others are, their ids say. The XML schema lets one type alone declare an attribute, and Java's validator
+     * finds only those of the last.
+     */
     static final List<Type> OBJECT_TYPES = List.of(
-            type("case", "outcome", "shard"),
-            type("task", "element"),
+            type("task"),
             type("department"),
-            type("model", "service", "model_sha256"),
-            type("decision", "key", "decision_sha256"),
-            type("rule"));
+            type("model"),
+            type("decision"),
+            type("rule"),
+            type("case", "service", "shard", "outcome"));
 
     private static final List<Declared> EVENT_ATTRIBUTES = List.of(
             new Declared("ledger_index", "integer"), new Declared("step", "string"), new Declared("lifecycle", "string"));
@@ -64,11 +69,11 @@ final class Ocel implements AutoCloseable {
     }
 
     void add(CaseHistory history) {
-        Relationship model = share(
-                "model:" + log.sha256(), List.of(fixed("service", log.service()), fixed("model_sha256", log.sha256())));
+        Relationship model = share("model:" + log.sha256());
         Relationship theCase = object(
                 "case:" + history.pseudonym(),
                 List.of(
+                        fixed("service", log.service()),
                         fixed("shard", history.shard()),
                         new TimedValue(
                                 "outcome",
@@ -77,7 +82,7 @@ final class Ocel implements AutoCloseable {
                 List.of(model));
         List<List<Relationship>> concerned = new ArrayList<>();
         for (Visit visit : history.visits()) {
-            String task = "task:" + history.pseudonym() + ":" + concerned.size();
+            String task = "task:" + history.pseudonym() + ":" + visit.step().element() + ":" + concerned.size();
             concerned.add(Stream.concat(Stream.of(theCase, model), objectsOf(visit, task, theCase).stream())
                     .distinct()
                     .toList());
@@ -92,19 +97,17 @@ final class Ocel implements AutoCloseable {
 
     private List<Relationship> objectsOf(Visit visit, String task, Relationship theCase) {
         List<Relationship> all = new ArrayList<>();
-        visit.step().departments().forEach(department -> all.add(share("department:" + department, List.of())));
+        visit.step().departments().forEach(department -> all.add(share("department:" + department)));
         if (visit.step().kind() == Kind.TASK) {
             all.add(object(
                     task,
-                    List.of(fixed("element", visit.step().element())),
+                    List.of(),
                     Stream.concat(Stream.of(theCase), all.stream()).toList()));
         }
         for (Ruling ruling : visit.rulings()) {
             String decision = ruling.decision() + ":" + ruling.sha256();
-            all.add(share(
-                    "decision:" + decision,
-                    List.of(fixed("key", ruling.decision()), fixed("decision_sha256", ruling.sha256()))));
-            ruling.rules().forEach(rule -> all.add(share("rule:" + decision + ":" + rule, List.of())));
+            all.add(share("decision:" + decision));
+            ruling.rules().forEach(rule -> all.add(share("rule:" + decision + ":" + rule)));
         }
         return all;
     }
@@ -121,8 +124,8 @@ final class Ocel implements AutoCloseable {
         events.add(new Event(id, activity, event.at().toString(), values, with));
     }
 
-    private Relationship share(String id, List<TimedValue> attributes) {
-        return shared.add(id) ? object(id, attributes, List.of()) : to(id);
+    private Relationship share(String id) {
+        return shared.add(id) ? object(id, List.of(), List.of()) : to(id);
     }
 
     private Relationship object(String id, List<TimedValue> attributes, List<Relationship> relationships) {

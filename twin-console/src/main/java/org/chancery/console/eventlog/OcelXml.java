@@ -3,13 +3,16 @@ package org.chancery.console.eventlog;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** OCEL 2.0 §7. A relationship is an {@code object}, as in the standard's schema; its example names it otherwise. */
+/**
+ * OCEL 2.0 §7, as its schema has it. That calls a relationship {@code object}, unlike the standard's example, and refuses
+ * an attribute that several event types declare: so events have none here, and their ledger index stands in their ids.
+ */
 record OcelXml(Xml xml) {
 
     void write(Ocel ocel) {
         xml.document(() -> xml.around("log", () -> {
             each("object-types", Ocel.OBJECT_TYPES, type -> type("object-type", type));
-            each("event-types", ocel.eventTypes(), type -> type("event-type", type));
+            each("event-types", ocel.eventTypes(), type -> type("event-type", new Ocel.Type(type.name(), List.of())));
             xml.around("objects", () -> ocel.objects.forEach(this::object));
             xml.around("events", () -> ocel.events.forEach(this::event));
         }));
@@ -33,7 +36,7 @@ record OcelXml(Xml xml) {
 
     private void event(Ocel.Event event) {
         Runnable content = () -> {
-            each("attributes", event.attributes(), one -> xml.text("attribute", one.value(), "name", one.name()));
+            xml.empty("attributes");
             each("objects", event.relationships(), this::relationship);
         };
         xml.around("event", content, "id", event.id(), "type", event.type(), "time", event.time());

@@ -9,13 +9,13 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Puts a model's texts into its form-js schema. */
-final class FormTexts {
+public final class FormTexts {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private FormTexts() {}
 
-    static JsonNode localised(JsonNode schema, Map<String, String> texts) {
+    public static JsonNode localised(JsonNode schema, Map<String, String> texts) {
         JsonNode copy = schema.deepCopy();
         walk(copy, texts);
         return copy;

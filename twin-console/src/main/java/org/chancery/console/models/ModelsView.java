@@ -19,11 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.console.access.People;
 import org.chancery.console.diagram.Diagram;
+import org.chancery.console.documentation.DocumentationLinks;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Rows;
 import org.chancery.console.shell.Screen;
+import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Models;
 
@@ -81,7 +83,8 @@ public class ModelsView extends Screen implements BeforeEnterObserver {
                         t("models.state"),
                         t("models.deployed"),
                         t("models.by"),
-                        t("models.hash")));
+                        t("models.hash"),
+                        t("documentation.column")));
         Set<String> newest = new HashSet<>();
         for (Models.Version version : all) {
             rows.row(
@@ -90,7 +93,8 @@ public class ModelsView extends Screen implements BeforeEnterObserver {
                     text(t(newest.add(version.key()) ? "models.inforce" : "models.earlier")),
                     text(time.minute(version.deployedAt(), getLocale())),
                     text(by(version)),
-                    hash(version.sha256()));
+                    hash(version.sha256()),
+                    new DocumentationLinks(new Edition.Deployed(version.key(), version.version())));
         }
         versions.add(rows);
     }

@@ -1,0 +1,29 @@
+package org.chancery.console.documentation;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.AnchorTarget;
+import com.vaadin.flow.component.html.Span;
+import java.nio.charset.StandardCharsets;
+import org.chancery.engine.Edition;
+import org.springframework.web.util.UriUtils;
+
+/** Leads to an edition's documentation in the user's language, as a page and as PDF, each in a tab of its own. */
+public class DocumentationLinks extends Span {
+
+    private static final long serialVersionUID = 1;
+
+    public DocumentationLinks(Edition edition) {
+        addClassName("documentation-links");
+        add(link(edition, "html"), new Span(" · "), link(edition, "pdf"));
+    }
+
+    private Anchor link(Edition edition, String format) {
+        Anchor link = new Anchor(
+                "documentation/" + UriUtils.encodePathSegment(edition.text(), StandardCharsets.UTF_8) + "." + format
+                        + "?language=" + getLocale().getLanguage(),
+                getTranslation("documentation.link." + format),
+                AnchorTarget.BLANK);
+        link.setRouterIgnore(true);
+        return link;
+    }
+}

@@ -1,0 +1,19 @@
+package org.chancery.console.documentation;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Under {@code chancery.documentation.*}.
+ *
+ * @param font a {@code .ttf} or {@code .ttc} file with Chinese characters, for PDF; if empty, the usual ones are tried
+ */
+@ConfigurationProperties("chancery.documentation")
+record DocumentationSettings(@DefaultValue("") String font) {
+
+    List<Path> fonts() {
+        return font.isBlank() ? Typefaces.USUAL : List.of(Path.of(font));
+    }
+}

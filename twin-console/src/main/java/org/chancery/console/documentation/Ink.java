@@ -1,0 +1,50 @@
+package org.chancery.console.documentation;
+
+import java.awt.Shape;
+import java.awt.geom.Rectangle2D;
+
+/** What a diagram is drawn of, in its own units with y downwards; {@link Svg} and {@link PdfSheets} put it on paper. */
+sealed interface Ink {
+
+    Rectangle2D bounds();
+
+    enum Fill {
+        NONE,
+        WHITE,
+        BLACK
+    }
+
+    record Line(Shape shape, double width, boolean dashed, Fill fill) implements Ink {
+
+        Line(Shape shape, double width, Fill fill) {
+            this(shape, width, false, fill);
+        }
+
+        @Override
+        public Rectangle2D bounds() {
+            Rectangle2D box = shape.getBounds2D();
+            return new Rectangle2D.Double(box.getX() - 2, box.getY() - 2, box.getWidth() + 4, box.getHeight() + 4);
+        }
+    }
+
+    /**
+     * One line of text; x and y are the middle of its baseline.
+     *
+     * @param upwards whether it is read from below, as the names of lanes are
+     */
+    record Label(String text, double x, double y, double size, boolean upwards) implements Ink {
+
+        /** Estimated, since the reader's font is not known: a Chinese character is square, a letter half as wide. */
+        static double width(String text, double size) {
+            return size * text.codePoints().mapToDouble(c -> c >= 0x2E80 ? 1 : 0.53).sum();
+        }
+
+        @Override
+        public Rectangle2D bounds() {
+            double length = width(text, size) + size;
+            return upwards
+                    ? new Rectangle2D.Double(x - size, y - length / 2, 1.3 * size, length)
+                    : new Rectangle2D.Double(x - length / 2, y - size, length, 1.3 * size);
+        }
+    }
+}

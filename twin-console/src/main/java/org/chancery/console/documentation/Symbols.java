@@ -1,0 +1,77 @@
+package org.chancery.console.documentation;
+
+import java.awt.Shape;
+import java.awt.geom.AffineTransform;
+import java.awt.geom.Ellipse2D;
+import java.awt.geom.Path2D;
+import java.util.Map;
+import java.util.Optional;
+
+/** The signs within BPMN's events, gateways and tasks, each drawn around the origin, 20 units wide. */
+final class Symbols {
+
+    private static final Shape ENVELOPE =
+            join(line(-9, -6, 9, -6, 9, 6, -9, 6, -9, -6), line(-9, -6, 0, 1, 9, -6));
+    private static final Shape PLUS = join(line(-10, 0, 10, 0), line(0, -10, 0, 10));
+    private static final Shape CROSS = join(line(-7, -7, 7, 7), line(7, -7, -7, 7));
+    private static final Shape REWIND = line(0, 0, 0, -6, -8, 0, 0, 6, 0, 0, 8, -6, 8, 6, 0, 0);
+
+    /** By the name of the element, or of its event definition. */
+    private static final Map<String, Shape> ALL = Map.ofEntries(
+            Map.entry("exclusiveGateway", CROSS),
+            Map.entry("parallelGateway", PLUS),
+            Map.entry("inclusiveGateway", circle(0, 11)),
+            Map.entry("complexGateway", join(PLUS, CROSS)),
+            Map.entry("eventBasedGateway", join(circle(0, 12), line(0, -7, 7, -2, 4, 6, -4, 6, -7, -2, 0, -7))),
+            Map.entry("messageEventDefinition", ENVELOPE),
+            Map.entry("timerEventDefinition", join(circle(0, 10), line(2, -7, 0, 0, 5, 1))),
+            Map.entry("terminateEventDefinition", circle(0, 10)),
+            Map.entry("errorEventDefinition", line(-8, 8, -3, -8, 3, 2, 8, -8, 3, 8, -3, -2, -8, 8)),
+            Map.entry("signalEventDefinition", line(0, -9, 8, 6, -8, 6, 0, -9)),
+            Map.entry("escalationEventDefinition", line(0, -9, 7, 8, 0, 1, -7, 8, 0, -9)),
+            Map.entry("cancelEventDefinition", CROSS),
+            Map.entry("compensateEventDefinition", REWIND),
+            Map.entry("linkEventDefinition", line(-7, -3, 2, -3, 2, -7, 9, 0, 2, 7, 2, 3, -7, 3, -7, -3)),
+            Map.entry(
+                    "conditionalEventDefinition",
+                    join(line(-6, -8, 6, -8, 6, 8, -6, 8, -6, -8), line(-4, -4, 4, -4), line(-4, 0, 4, 0), line(-4, 4, 4, 4))),
+            Map.entry("userTask", join(circle(-4, 4), line(-8, 9, -7, 3, -3, 1, 3, 1, 7, 3, 8, 9, -8, 9))),
+            Map.entry("serviceTask", join(circle(0, 6), PLUS, CROSS)),
+            Map.entry("sendTask", ENVELOPE),
+            Map.entry("receiveTask", ENVELOPE),
+            Map.entry(
+                    "businessRuleTask",
+                    join(line(-9, -7, 9, -7, 9, 7, -9, 7, -9, -7), line(-9, -2, 9, -2), line(-4, -2, -4, 7))),
+            Map.entry("folded", join(line(-10, -10, 10, -10, 10, 10, -10, 10, -10, -10), PLUS)),
+            Map.entry(
+                    "multiInstanceLoopCharacteristics",
+                    join(line(-6, -9, -6, 9), line(0, -9, 0, 9), line(6, -9, 6, 9))));
+
+    private Symbols() {}
+
+    static Optional<Shape> at(String name, double x, double y, double scale) {
+        return Optional.ofNullable(ALL.get(name)).map(new AffineTransform(scale, 0, 0, scale, x, y)::createTransformedShape);
+    }
+
+    /** @param points x, y, x, y */
+    static Path2D line(double... points) {
+        Path2D path = new Path2D.Double();
+        path.moveTo(points[0], points[1]);
+        for (int i = 2; i < points.length; i += 2) {
+            path.lineTo(points[i], points[i + 1]);
+        }
+        return path;
+    }
+
+    private static Shape circle(double y, double radius) {
+        return new Ellipse2D.Double(-radius, y - radius, 2 * radius, 2 * radius);
+    }
+
+    private static Shape join(Shape... shapes) {
+        Path2D all = new Path2D.Double();
+        for (Shape shape : shapes) {
+            all.append(shape, false);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,31 @@
+package org.chancery.console.documentation;
+
+import java.util.List;
+import org.jsoup.nodes.Element;
+
+/** A table whose head is repeated on each page. Whatever is put into its cells is text, never markup. */
+final class Table {
+
+    private final Element body;
+
+    /** @param widths of the columns, in parts of their sum */
+    Table(Element parent, List<String> heads, List<Integer> widths) {
+        Element table = parent.appendElement("table");
+        Element head = table.appendElement("thead").appendElement("tr");
+        int sum = widths.stream().mapToInt(Integer::intValue).sum();
+        for (int i = 0; i < heads.size(); i++) {
+            head.appendElement("th")
+                    .attr("scope", "col")
+                    .attr("style", "width:" + 1000 * widths.get(i) / sum / 10.0 + "%")
+                    .text(heads.get(i));
+        }
+        body = table.appendElement("tbody");
+    }
+
+    /** A new row, beginning with these cells. */
+    Element row(String... cells) {
+        Element row = body.appendElement("tr");
+        List.of(cells).forEach(cell -> row.appendElement("td").text(cell));
+        return row;
+    }
+}

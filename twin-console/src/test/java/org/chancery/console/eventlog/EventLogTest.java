@@ -1,0 +1,143 @@
+package org.chancery.console.eventlog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathConstants;
+import javax.xml.xpath.XPathFactory;
+import org.chancery.console.eventlog.EventLog.Format;
+import org.chancery.engine.CaseHistory;
+import org.chancery.engine.CaseHistory.Act;
+import org.chancery.engine.CaseHistory.Event;
+import org.chancery.engine.CaseHistory.Kind;
+import org.chancery.engine.CaseHistory.Ruling;
+import org.chancery.engine.CaseHistory.Step;
+import org.chancery.engine.CaseHistory.Visit;
+import org.chancery.engine.Cases.Status;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.w3c.dom.NodeList;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class EventLogTest {
+
+    private static final Instant MONDAY = Instant.parse("2026-11-23T01:00:00Z");
+    private static final Map<String, String> TEXTS = Map.of("element.check", "审核 <&\"\u0001>");
+    private static final List<CaseHistory> TWO = List.of(history("a", "main"), history("b", "east"));
+
+    @Test
+    void xesHasATraceForEachCaseAndTheLifecycleOfEachTask() throws Exception {
+        byte[] xes = written(Format.XES, TWO);
+
+        assertThat(texts(xes, "/log/trace/string[@key='concept:name']/@value")).containsExactly("a", "b");
+        assertThat(texts(xes, "/log/trace[1]/event/*[@key='lifecycle:transition']/@value"))
+                .containsExactly(
+                        "complete", "schedule", "schedule", "start", "suspend", "resume", "complete", "withdraw");
+        assertThat(texts(xes, "/log/trace[1]/event/int[@key='ledger_index']/@value"))
+                .containsExactly("7", "7", "7", "8", "9", "10", "11", "11");
+        assertThat(texts(xes, "/log/trace[1]/event[2]/string/@value")).contains("审核 <&\" >", "amr");
+    }
+
+    @Test
+    void bothFormsOfOcelHaveTheSameEventsAndEveryObjectThatTheseName() throws Exception {
+        JsonNode json = JsonMapper.shared().readTree(written(Format.OCEL_JSON, TWO));
+        byte[] xml = written(Format.OCEL_XML, TWO);
+
+        List<String> objects = members(json.path("objects"), "id");
+        assertThat(objects).doesNotHaveDuplicates().isEqualTo(texts(xml, "/log/objects/object/@id"));
+        assertThat(json.findValuesAsString("objectId")).hasSameElementsAs(objects);
+        assertThat(members(json.path("objects"), "type"))
+                .hasSameElementsAs(members(json.path("objectTypes"), "name"))
+                .containsOnlyOnce("model", "decision", "rule");
+        assertThat(members(json.path("events"), "id"))
+                .hasSize(16)
+                .doesNotHaveDuplicates()
+                .isEqualTo(texts(xml, "//event/@id"));
+        assertThat(members(json.path("events"), "type")).hasSameElementsAs(texts(xml, "//event-type/@name"));
+        assertThat(texts(xml, "//event[7]/@id")).containsExactly("main:11:a:6");
+        assertThat(json.at("/events/6/attributes/0")).hasToString("{\"name\":\"ledger_index\",\"value\":\"11\"}");
+        assertThat(texts(xml, "//event[7]/objects/object/@object-id"))
+                .containsExactly("case:a", "model:hash", "department:amr", "task:a:check:1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLogIsValidAgainstThePublishedSchemaWithCasesAndWithout(Format format) throws Exception {
+        assumeTrue(PublishedSchemas.given().isPresent(), "see PublishedSchemas");
+        PublishedSchemas.given().get().check(format, written(format, TWO));
+        PublishedSchemas.given().get().check(format, written(format, List.of()));
+    }
+
+    @Test
+    void aLogThatFailedIsNotTakenForWhole() {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        EventLog failing = new EventLog("est", "hash", TEXTS, writer -> {
+            IntStream.range(0, 50).forEach(i -> writer.accept(history("c" + i, "main")));
+            throw new IllegalStateException("the shard has stopped");
+        });
+
+        assertThatThrownBy(() -> failing.write(Format.XES, out)).hasMessage("the shard has stopped");
+        assertThat(out.toString()).contains("<trace>").doesNotContain("</log>");
+    }
+
+    private static CaseHistory history(String pseudonym, String shard) {
+        List<Visit> visits = List.of(
+                visit("decide", Kind.AUTOMATIC, List.of(), List.of(new Ruling("complete", "dmn", List.of("row-1")))),
+                visit("check", Kind.TASK, List.of("amr"), List.of()),
+                visit("watch", Kind.TASK, List.of("fire"), List.of()));
+        List<Event> events = List.of(
+                event(7, Act.COMPLETED, 0),
+                event(7, Act.BEGUN, 1),
+                event(7, Act.BEGUN, 2),
+                event(8, Act.CLAIMED, 1),
+                event(9, Act.RELEASED, 1),
+                event(10, Act.CLAIMED, 1),
+                event(11, Act.COMPLETED, 1),
+                event(11, Act.CANCELLED, 2));
+        return new CaseHistory(
+                pseudonym, shard, Status.GRANTED, MONDAY, events.getLast().at(), visits, events, Set.of());
+    }
+
+    private static Visit visit(String element, Kind kind, List<String> departments, List<Ruling> rulings) {
+        Step step = new Step(element, "", kind, departments, Optional.empty());
+        return new Visit(step, 1, MONDAY, Duration.ZERO, Duration.ZERO, true, false, rulings);
+    }
+
+    private static Event event(long entry, Act act, int visit) {
+        return new Event(entry, MONDAY.plusSeconds(entry), act, visit);
+    }
+
+    private static byte[] written(Format format, List<CaseHistory> cases) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        new EventLog("est", "hash", TEXTS, cases::forEach).write(format, out);
+        return out.toByteArray();
+    }
+
+    private static List<String> members(JsonNode array, String name) {
+        return array.valueStream().map(item -> item.path(name).asString()).toList();
+    }
+
+    private static List<String> texts(byte[] xml, String path) throws Exception {
+        var document = DocumentBuilderFactory.newDefaultInstance()
+                .newDocumentBuilder()
+                .parse(new ByteArrayInputStream(xml));
+        NodeList found =
+                (NodeList) XPathFactory.newDefaultInstance().newXPath().evaluate(path, document, XPathConstants.NODESET);
+        return IntStream.range(0, found.getLength())
+                .mapToObj(i -> found.item(i).getTextContent())
+                .toList();
+    }
+}

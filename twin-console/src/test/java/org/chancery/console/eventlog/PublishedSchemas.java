@@ -1,0 +1,54 @@
+package org.chancery.console.eventlog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import javax.xml.transform.stream.StreamSource;
+import javax.xml.validation.SchemaFactory;
+import org.chancery.console.eventlog.EventLog.Format;
+import org.xml.sax.SAXException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The standards' own schemas, which are not ours to keep. Put these into a folder, and name it with {@code
+ * -Dchancery.schemas=FOLDER}:
+ *
+ * <ul>
+ *   <li>https://www.xes-standard.org/downloads/xes-ieee-1849-2016-April-15-2020.xsd, without its date
+ *   <li>https://www.ocel-standard.org/2.0/ocel20-schema-json.json
+ *   <li>https://www.ocel-standard.org/2.0/ocel20-schema-xml.xsd
+ * </ul>
+ */
+public record PublishedSchemas(Path folder) {
+
+    /** Empty unless a folder is named. */
+    public static Optional<PublishedSchemas> given() {
+        return Optional.ofNullable(System.getProperty("chancery.schemas"))
+                .map(Path::of)
+                .map(PublishedSchemas::new);
+    }
+
+    public void check(Format format, byte[] log) throws IOException, SAXException {
+        if (format == Format.OCEL_JSON) {
+            try (InputStream schema = Files.newInputStream(folder.resolve("ocel20-schema-json.json"))) {
+                assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+                                .getSchema(schema)
+                                .validate(JsonMapper.shared().readTree(log)))
+                        .isEmpty();
+            }
+            return;
+        }
+        Path schema = folder.resolve(format == Format.XES ? "xes-ieee-1849-2016.xsd" : "ocel20-schema-xml.xsd");
+        SchemaFactory.newDefaultInstance()
+                .newSchema(schema.toFile())
+                .newValidator()
+                .validate(new StreamSource(new ByteArrayInputStream(log)));
+    }
+}
