@@ -114,7 +114,7 @@ public interface Enactments {
     /**
      * Days begin in the office's zone.
      *
-     * @param ground stands in the ledger in clear, for ever; as {@link Seals#propose} takes it
+     * @param ground stands in the ledger in clear, for ever; as {@link Seals#propose} takes it, but it may cite laws by number
      * @param effective after today; empty for at once
      * @param cutOver after that; for {@link Rule#CUT_OVER} alone
      * @param renamed element of the old version to the one that takes its place

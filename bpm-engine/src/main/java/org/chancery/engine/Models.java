@@ -19,7 +19,8 @@ public interface Models {
      *
      * @param resources file name to content: {@code .bpmn}, {@code .dmn}, {@code .form}, {@code .properties}
      * @throws EngineException.ModelRefused with each finding
-     * @throws EngineException.NotPermitted unless the actor is an analyst or an administrator
+     * @throws EngineException.NotPermitted unless the actor is an analyst or an administrator, and the node takes
+     *     {@linkplain EngineConfig#directDeployment direct deployments}; see {@link Enactments}
      */
     List<Version> deploy(Actor actor, String name, Map<String, byte[]> resources);
 

@@ -346,6 +346,12 @@ class EnactmentsTest {
     }
 
     @Test
+    void aGroundCitesLawsButHoldsNoTelephoneNumber() {
+        Terms telling = new Terms("As 2026/1380 0138000 asks", Optional.empty(), Rule.KEEP, Optional.empty(), Map.of());
+        refuses("deviation.ground-number", () -> law.propose(law.draft(), telling));
+    }
+
+    @Test
     void onePersonStopsWhatIsApprovedUntilItsDate() {
         String draft = law.draft();
         enactments.revoke(ANALYST, law.enact(draft, keeping(Optional.of(monday))), "The council has put it off");

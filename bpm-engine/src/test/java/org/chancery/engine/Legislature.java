@@ -24,7 +24,7 @@ import org.chancery.engine.trial.TrialDatabase;
 record Legislature(Engine engine, String service) {
 
     static final Actor COLLEAGUE = new Actor("p-colleague", "it", Set.of(Actor.Role.ANALYST), Set.of());
-    static final String GROUND = "Order 52 of the city council";
+    static final String GROUND = "国办发〔2026〕152号, of 2026-11-02";
     static final Terms AT_ONCE = keeping(Optional.empty());
 
     private static final String BPMN = """

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
@@ -27,6 +28,8 @@ public final class PublicGround {
 
     private static final Pattern FORM = Pattern.compile("(?U)[^\\p{Cntrl}{}\\u2028\\u2029]*");
     private static final Pattern LONG_NUMBER = Pattern.compile("\\p{Nd}([\\p{Z}\\p{P}\\p{S}]{0,2}\\p{Nd}){6,}");
+    private static final Pattern CITATION =
+            Pattern.compile("(?<!\\d)(19|20)\\d\\d(-\\d\\d-\\d\\d|[〕\\])/] ?\\d{1,4})(?![ -]?\\d)");
     private static final Pattern BETWEEN = Pattern.compile("[\\p{Z}\\p{P}\\p{S}]");
     /** A shorter value, such as a share of 5, stands in many a text by chance. */
     private static final int SHORTEST_VALUE = 2;
@@ -59,6 +62,16 @@ public final class PublicGround {
 
     /** A ground as it is recorded, as far as it can be judged without a case. */
     public static String inForm(String entered) {
+        return inForm(entered, UnaryOperator.identity());
+    }
+
+    /** The same of an enactment's, in which laws are cited by year and number, or by their date. */
+    static String ofLaw(String entered) {
+        return inForm(entered, ground -> CITATION.matcher(ground).replaceAll("law"));
+    }
+
+    /** @param searched leaves what must hold no long number */
+    private static String inForm(String entered, UnaryOperator<String> searched) {
         String ground = entered.strip();
         int length = ground.codePointCount(0, ground.length());
         if (length < Seals.SHORTEST_GROUND
@@ -66,7 +79,7 @@ public final class PublicGround {
                 || !FORM.matcher(ground).matches()) {
             throw refused("deviation.ground-length", Map.of("min", Seals.SHORTEST_GROUND, "max", Seals.LONGEST_GROUND));
         }
-        if (LONG_NUMBER.matcher(compatible(ground)).find()) {
+        if (LONG_NUMBER.matcher(searched.apply(compatible(ground))).find()) {
             throw refused("deviation.ground-number", Map.of());
         }
         return ground;

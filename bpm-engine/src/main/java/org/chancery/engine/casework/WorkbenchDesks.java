@@ -92,7 +92,7 @@ record WorkbenchDesks(
                 .attempts()
                 .watching(
                         Enactments.class,
-                        new EnactmentDesk(commencement, checks(), scenarios, PublicGround::inForm),
+                        new EnactmentDesk(commencement, checks(), scenarios, PublicGround::ofLaw),
                         Map.of("propose", Enactments.Way.PROPOSAL, "approve", Enactments.Way.APPROVAL));
     }
 

@@ -2,12 +2,15 @@ package org.chancery.console.enactment;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Span;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.shell.Choice;
 import org.chancery.console.shell.Rows;
@@ -52,6 +55,7 @@ class MappingTable extends Div {
 
     private void show() {
         removeAll();
+        add(new H2(getTranslation("enact.mapping")));
         List<Mapping> mappings;
         try {
             mappings = bench.workbench().enactments().mappings(draft.actor(), revision, renamed);
@@ -63,6 +67,19 @@ class MappingTable extends Div {
             add(Words.muted(getTranslation("enact.mapping.none")));
             return;
         }
+        Map<Boolean, List<Mapping>> staying = mappings.stream()
+                .collect(Collectors.partitioningBy(
+                        one -> one.obstacle().isEmpty() && !renamed.containsKey(one.element())));
+        if (!staying.get(false).isEmpty()) {
+            add(rows(staying.get(false)));
+        }
+        if (!staying.get(true).isEmpty()) {
+            add(new NativeDetails(
+                    getTranslation("enact.mapping.staying", staying.get(true).size()), rows(staying.get(true))));
+        }
+    }
+
+    private Rows rows(List<Mapping> mappings) {
         Rows rows = new Rows(
                 getTranslation("enact.mapping"),
                 Stream.of("migration.stands", "enact.mapping.cases", "migration.becomes", "migration.check")
@@ -75,7 +92,7 @@ class MappingTable extends Div {
                         ? choice(mapping)
                         : new Span(mapping.target().map(id -> name(after, id)).orElse("–")),
                 check(mapping)));
-        add(rows);
+        return rows;
     }
 
     private Component choice(Mapping mapping) {

@@ -55,12 +55,6 @@ class Proposal extends Div {
         this.acting = acting;
         this.words = new Words(bench, getLocale());
         Section terms = new Section(new H2(getTranslation("enact.terms")), facts());
-        if (enactment.terms().rule() != Rule.KEEP) {
-            terms.add(progress.filter(ordered -> ordered.total() > 0)
-                    .map(this::migrated)
-                    .orElseGet(() -> new MappingTable(
-                            bench, draft, enactment.evidence().revision(), enactment.terms().renamed(), false)));
-        }
         Section attached = new Section(
                 new H2(getTranslation("enact.attached")),
                 new Attached(enactment.evidence(), enactment.base().isPresent()));
@@ -70,6 +64,12 @@ class Proposal extends Div {
         Div columns = new Div(terms, attached);
         columns.addClassName("enactment-columns");
         add(columns);
+        if (enactment.terms().rule() != Rule.KEEP) {
+            add(progress.filter(ordered -> ordered.total() > 0)
+                    .map(this::migrated)
+                    .orElseGet(() -> new MappingTable(
+                            bench, draft, enactment.evidence().revision(), enactment.terms().renamed(), false)));
+        }
         if (enactment.base().isPresent()) {
             add(new H2(getTranslation("workbench.tab.changes")), changes());
         }

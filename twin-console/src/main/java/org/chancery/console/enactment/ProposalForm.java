@@ -58,7 +58,6 @@ class ProposalForm extends Div {
         this.bench = bench;
         this.draft = draft;
         this.acting = acting;
-        addClassName("enactment-columns");
         LocalDate monday = today.with(TemporalAdjusters.next(DayOfWeek.MONDAY));
         ground = Field.ground(
                 "enactment-ground",
@@ -88,10 +87,13 @@ class ProposalForm extends Div {
         rule.onChange(this::arrange);
         Section terms = new Section(new H2(getTranslation("enact.terms")), ground, timing, effective);
         if (draft.draft().base().isPresent()) {
-            terms.add(rule, explained, cutOver, mapping);
+            terms.add(rule, explained, cutOver);
         }
-        terms.add(new Paragraph(submit), Words.muted(getTranslation("enact.propose.hint")));
-        add(new Section(new H2(getTranslation("enact.attached.coming")), found), terms);
+        Div columns = new Div(terms, new Section(new H2(getTranslation("enact.attached.coming")), found));
+        columns.addClassName("enactment-columns");
+        Div acts = new Div(new Paragraph(submit), Words.muted(getTranslation("enact.propose.hint")));
+        acts.addClassName("enactment-acts");
+        add(columns, mapping, acts);
         arrange();
         gather(UI.getCurrent());
     }
