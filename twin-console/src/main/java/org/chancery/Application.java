@@ -51,6 +51,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/edit.css")
 @StyleSheet("console/checks.css")
 @StyleSheet("console/process.css")
+@StyleSheet("console/editors.css")
 @StyleSheet("console/papers.css")
 @StyleSheet("console/enactment.css")
 @StyleSheet("console/scenarios.css")

@@ -8,7 +8,10 @@ import java.util.function.Supplier;
 final class Editors {
 
     private static final Map<String, Supplier<FileEditor>> BY_SUFFIX = Map.ofEntries(
-            Map.entry(".bpmn", ProcessEditor::new));
+            Map.entry(".bpmn", ProcessEditor::new),
+            Map.entry(".dmn", DecisionEditor::new),
+            Map.entry(".form", FormEditor::new),
+            Map.entry(".properties", TextsEditor::new));
 
     private Editors() {}
 

@@ -59,6 +59,9 @@ public final class FormTexts {
                 .path("key")
                 .asString(component.path("path").asString(component.path("id").asString("")));
         put(component, "label", texts.get("field." + key));
+        if (component.has("dateLabel")) {
+            put(component, "dateLabel", texts.get("field." + key));
+        }
         if (component.path("readonly").asBoolean(false)) {
             component.remove("description"); // advice on filling in is for who fills in
         } else {

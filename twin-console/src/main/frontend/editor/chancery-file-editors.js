@@ -1,0 +1,14 @@
+import { fileElement } from './file-element.js';
+
+customElements.define(
+  'chancery-decision-editor',
+  fileElement(async () => (await import('./decision-board.js')).DecisionBoard),
+);
+customElements.define(
+  'chancery-form-editor',
+  fileElement(async () => (await import('./form-board.js')).FormBoard),
+);
+customElements.define(
+  'chancery-texts-editor',
+  fileElement(async () => (await import('./texts-board.js')).TextsBoard),
+);

@@ -1,0 +1,104 @@
+/**
+ * A form's words stand in the service's texts, in two languages; the schema has the Chinese ones once more, for who
+ * reads it without them. While it is edited, a field or option carries them all in `_words`, so that they are undone,
+ * moved and renamed with it, and its own properties show the reader's language. `_order` keeps the properties in
+ * the file's order, which form-js would change.
+ */
+export const LANGUAGES = ['zh_CN', 'en'];
+
+export const labelOf = (field) => (field.type === 'datetime' ? 'dateLabel' : 'label');
+
+/** Property to key of its text, as `console.form.FormTexts` looks for them. */
+function keysOf(field) {
+  const name = field.key ?? field.path ?? field.id;
+  return { [labelOf(field)]: `field.${name}`, description: `help.${name}`, text: `text.${field.id}` };
+}
+
+const optionKey = (field, option) => `option.${field.key}.${option.value}`;
+
+export class FormWords {
+  /** @param texts for each language, pairs of key and text */
+  constructor(texts, language) {
+    this.texts = Object.fromEntries(LANGUAGES.map((one) => [one, Object.fromEntries(texts[one] ?? [])]));
+    this.language = language;
+  }
+
+  /** The schema as it is edited. */
+  dressed(schema) {
+    const dress = (field) => {
+      const dressed = { ...field, _order: Object.keys(field), ...this.#looked(field, keysOf(field)) };
+      if (field.components) dressed.components = field.components.map(dress);
+      if (field.values) {
+        dressed.values = field.values.map((one) => ({ ...one, ...this.#looked(one, { label: optionKey(field, one) }) }));
+      }
+      return dressed;
+    };
+    return { ...schema, _order: Object.keys(schema), components: (schema.components ?? []).map(dress) };
+  }
+
+  /** @returns the schema as it is kept, and those of its texts that differ from the service's, by language */
+  parted(edited) {
+    const texts = Object.fromEntries(LANGUAGES.map((language) => [language, {}]));
+    const strip = ({ _words, _order = ['type', 'id', 'key', 'path'], ...rest }, keys) => {
+      const kept = { ...Object.fromEntries(_order.map((property) => [property, undefined])), ...rest };
+      for (const [property, words] of Object.entries(_words ?? {})) {
+        kept[property] = words.own;
+        for (const language of LANGUAGES) {
+          const changed = words[language] !== undefined && words[language] !== (this.texts[language][keys[property]] ?? '');
+          if (changed) texts[language][keys[property]] = words[language];
+        }
+      }
+      return kept;
+    };
+    const part = (field) => {
+      const kept = strip(field, keysOf(field));
+      if (field.components) kept.components = field.components.map(part);
+      if (field.values) kept.values = field.values.map((one) => strip(one, { label: optionKey(field, one) }));
+      return kept;
+    };
+    return { schema: part(edited), texts };
+  }
+
+  /** What a field or option says in one language. */
+  said(holder, property, language) {
+    const words = holder._words?.[property];
+    return words?.[language] ?? (language === LANGUAGES[0] ? words?.own : undefined) ?? '';
+  }
+
+  /** @param said language to text @returns the properties that make a field or option say so */
+  saying(holder, property, said) {
+    const words = { ...holder._words?.[property], ...said };
+    if (LANGUAGES[0] in said) words.own = said[LANGUAGES[0]] || undefined;
+    return { [property]: this.#shown(words), _words: { ...holder._words, [property]: words } };
+  }
+
+  /** A key that the service has words for already, as when another form takes that field in, brings them along. */
+  adopting(field) {
+    let adopted = { _words: field._words };
+    for (const [property, key] of Object.entries(keysOf(field))) {
+      const known = this.#known(key);
+      if (Object.keys(known).length > 0) adopted = { ...adopted, ...this.saying(adopted, property, known) };
+    }
+    return adopted;
+  }
+
+  #looked(holder, keys) {
+    const looked = { _words: {} };
+    for (const [property, key] of Object.entries(keys)) {
+      const words = { own: holder[property], ...this.#known(key) };
+      if (this.#shown(words) === undefined) continue;
+      looked._words[property] = words;
+      looked[property] = this.#shown(words);
+    }
+    return looked;
+  }
+
+  #known(key) {
+    const languages = LANGUAGES.filter((language) => Object.hasOwn(this.texts[language], key));
+    return Object.fromEntries(languages.map((language) => [language, this.texts[language][key]]));
+  }
+
+  #shown(words) {
+    return words[this.language] || words.own;
+  }
+}

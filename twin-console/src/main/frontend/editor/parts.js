@@ -1,0 +1,39 @@
+import { make } from '../process/page.js';
+
+const GRAVEST_FIRST = ['ERROR', 'WARNING', 'COMMENT'];
+
+/** A text of ours by its key, or one of a library by its English words. */
+export function translator(words) {
+  const known = new Map(Object.entries(words));
+  const keyOf = (english) => english.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '');
+  return (asked, values = {}) =>
+    (known.get(asked) ?? known.get(`library.${keyOf(asked)}`) ?? asked).replace(
+      /{ ?(\w+) ?}/g,
+      (whole, name) => values[name] ?? whole,
+    );
+}
+
+export function button(text, act, attributes = {}) {
+  const made = make('button', { type: 'button', class: 'file-tool', ...attributes }, text);
+  made.addEventListener('click', act);
+  return made;
+}
+
+/** The style sheet draws a sign for the gravest of them; the title tells them all. */
+export function showMarks(element, marks) {
+  const kind = GRAVEST_FIRST.find((one) => marks.some((mark) => mark.kind === one));
+  if (kind) {
+    element.dataset.mark = kind;
+    element.title = marks.map(({ text }) => text).join('\n');
+  } else if (element.dataset.mark) {
+    delete element.dataset.mark;
+    element.removeAttribute('title');
+  }
+}
+
+/** The libraries draw when they like. @returns {MutationObserver} */
+export function afterDrawing(element, act) {
+  const observer = new MutationObserver(act);
+  observer.observe(element, { childList: true, subtree: true });
+  return observer;
+}

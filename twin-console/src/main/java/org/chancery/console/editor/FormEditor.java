@@ -1,0 +1,44 @@
+package org.chancery.console.editor;
+
+import com.vaadin.flow.component.dependency.JsModule;
+import com.vaadin.flow.component.dependency.NpmPackage;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.console.shell.Texts;
+import org.chancery.engine.ModelFiles;
+
+/** A form in the editor of form-js. The words of its fields go into the texts of the process that uses it. */
+@NpmPackage(value = "@bpmn-io/form-js-editor", version = "1.23.0")
+@JsModule("./editor/chancery-file-editors.js")
+final class FormEditor extends ScriptedEditor {
+
+    private static final long serialVersionUID = 1;
+    private static final Pattern SUBJECT = Pattern.compile("\"subject\"\\s*:\\s*\"(?!each\")(\\w{1,64})\"");
+
+    FormEditor() {
+        super("form");
+    }
+
+    @Override
+    TextPair texts(ModelFiles files, String file) {
+        return TextPair.ofForm(files, file);
+    }
+
+    @Override
+    Map<String, Object> kit(ModelFiles files) {
+        return Map.of(
+                "sayings",
+                words("org.chancery.console.messages", "form.", language()),
+                "fresh",
+                Stream.of(Texts.CHINESE, Texts.ENGLISH)
+                        .collect(Collectors.toMap(Object::toString, language -> words("form.fresh.", language))),
+                "subjects",
+                files.ending(".form").values().stream()
+                        .flatMap(form -> SUBJECT.matcher(form).results())
+                        .map(found -> found.group(1))
+                        .distinct()
+                        .toList());
+    }
+}

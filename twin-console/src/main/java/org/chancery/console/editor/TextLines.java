@@ -1,0 +1,120 @@
+package org.chancery.console.editor;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A {@code .properties} file, in which texts are changed while comments, order and all other lines stay. Immutable. */
+final class TextLines {
+
+    /** @param written one line with its end, or several that backslashes join */
+    private record Entry(String written, Optional<Map.Entry<String, String>> text) {}
+
+    private final List<Entry> entries = new ArrayList<>();
+    private final String end;
+
+    TextLines(String file) {
+        end = file.contains("\r\n") ? "\r\n" : "\n";
+        StringBuilder entry = new StringBuilder();
+        for (String line : file.split("(?<=\\n)|(?<=\\r)(?!\\n)")) {
+            boolean comment = entry.isEmpty() && line.matches("(?s)[ \\t\\f]*+[#!].*");
+            entry.append(line);
+            if (comment || !goesOn(line)) {
+                entries.add(read(entry.toString()));
+                entry.setLength(0);
+            }
+        }
+        entries.add(read(entry.toString()));
+    }
+
+    /** Key to text, in the file's order. */
+    Map<String, String> texts() {
+        Map<String, String> texts = new LinkedHashMap<>();
+        entries.forEach(entry -> entry.text().ifPresent(text -> texts.put(text.getKey(), text.getValue())));
+        return texts;
+    }
+
+    /**
+     * A changed text keeps its place; a new one follows the key that sorts next before it.
+     *
+     * @param changes key to text; an empty text takes the line away
+     */
+    String with(Map<String, String> changes) {
+        TreeMap<String, String> present = new TreeMap<>(texts());
+        SortedMap<String, String> added = new TreeMap<>(changes);
+        added.keySet().removeAll(present.keySet());
+        StringBuilder file = new StringBuilder();
+        for (Entry entry : entries) {
+            String key = entry.text().map(Map.Entry::getKey).orElse(null);
+            if (key != null && changes.containsKey(key)) {
+                append(file, key, changes.get(key));
+            } else {
+                file.append(entry.written());
+            }
+            if (key != null) {
+                String next = present.higherKey(key);
+                SortedMap<String, String> following = next == null ? added.tailMap(key) : added.subMap(key, next);
+                following.forEach((fresh, text) -> append(file, fresh, text));
+                following.clear();
+            }
+        }
+        added.forEach((key, text) -> append(file, key, text));
+        return file.toString();
+    }
+
+    private void append(StringBuilder file, String key, String text) {
+        if (text.isEmpty()) {
+            return;
+        }
+        if (!file.isEmpty() && file.charAt(file.length() - 1) != '\n') {
+            file.append(end);
+        }
+        file.append(escaped(key).replaceAll("[ =:#!]", "\\\\$0"))
+                .append('=')
+                .append(escaped(text).replaceFirst("^ ", "\\\\ "))
+                .append(end);
+    }
+
+    private static String escaped(String text) {
+        return text.replace("\\", "\\\\")
+                .replace("\n", "\\n")
+                .replace("\r", "\\r")
+                .replace("\t", "\\t")
+                .replace("\f", "\\f");
+    }
+
+    private static boolean goesOn(String line) {
+        String bare = line.replace("\r", "").replace("\n", "");
+        int backslashes = 0;
+        while (backslashes < bare.length() && bare.charAt(bare.length() - 1 - backslashes) == '\\') {
+            backslashes++;
+        }
+        return backslashes % 2 == 1;
+    }
+
+    private static Entry read(String written) {
+        try {
+            return new Entry(written, text(written));
+        } catch (IllegalArgumentException badEscape) {
+            return new Entry(written, text(written.replace("\\", "\\\\"))); // shown as it stands, to be mended
+        }
+    }
+
+    private static Optional<Map.Entry<String, String>> text(String written) {
+        Properties one = new Properties();
+        try {
+            one.load(new StringReader(written));
+        } catch (IOException e) {
+            throw new UncheckedIOException("memory is always readable", e);
+        }
+        return one.stringPropertyNames().stream().findFirst().map(key -> Map.entry(key, one.getProperty(key)));
+    }
+}

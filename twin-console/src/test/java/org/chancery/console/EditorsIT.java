@@ -1,0 +1,128 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.chancery.console.workbench.Tab;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Checks;
+import org.chancery.engine.Drafts;
+import org.chancery.engine.Edition;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ModelFiles;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+
+/** An analyst changes a threshold, a form and a text of P01; a colleague looks on. */
+class EditorsIT {
+
+    private static final String TABLE = "est-invoice-quota.dmn";
+    private static final String FORM = "est-start.form";
+    private static final String ENGLISH = "est_en.properties";
+    private static final String CHINESE = "est_zh_CN.properties";
+
+    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+    private Drafts drafts;
+    private Actor analyst;
+    private String id;
+
+    @Test
+    void whatIsChangedIsSavedAndNothingElse(@TempDir Path data) {
+        try (Office office = new Office(data)) {
+            Engine engine = office.part(Engine.class);
+            Office.awaitRecording(engine);
+            drafts = engine.workbench().drafts();
+            analyst = FiledCase.actor(office, "analyst");
+            id = drafts.begin(analyst, new Edition.Deployed("est", 1), "P01");
+            ModelFiles begun = files();
+            Page page = office.person("analyst", "zh-CN", ColorScheme.LIGHT, 1280, 800);
+            List<String> requests = new ArrayList<>();
+            page.onRequest(request -> requests.add(request.url()));
+
+            page.navigate(Tab.EDIT.address(id, "file", FORM));
+            Editing.awaitEditor(page, FORM);
+            Editing.open(page, ENGLISH);
+            Editing.open(page, TABLE);
+            assertThat(drafts.draft(analyst, id).last()).as("looking changes nothing").isEqualTo(new Edition.Drafted(id, 1));
+
+            moveThreshold(page);
+            addField(page, begun);
+            translate(page);
+            lookOn(office.person("admin", "en", ColorScheme.LIGHT, 1280, 800));
+
+            assertThat(engine.workbench().checks().of(analyst, files())).isEqualTo(new Checks.Verdict(List.of(), List.of()));
+            String origin = page.url().substring(0, page.url().indexOf("/workbench"));
+            assertThat(requests).allMatch(url -> url.startsWith(origin) || url.startsWith("data:"));
+            assertThat(gallery.findings()).isEmpty();
+            assertThat(office.complaints).isEmpty();
+        }
+    }
+
+    private void moveThreshold(Page page) {
+        Editing.typeIntoCell(page, "general-low-risk", "< 50");
+        assertThat(page.locator("td.rule-index[data-row-id='general-medium']")).hasAttribute("data-mark", "ERROR");
+        page.locator("td.rule-index[data-row-id='general-medium']").click();
+        assertThat(page.locator(".file-said")).containsText("第 1 行和第 2 行同时匹配 taxpayerClass = \"general\", riskScore = 40");
+        gallery.look(page, "edit-decision", "zh-CN");
+
+        Editing.typeIntoCell(page, "general-medium-risk", "[50..70)");
+        Editing.open(page, FORM); // at once: what was held back goes first
+        assertThat(files().texts().get(TABLE)).contains("&lt; 50", "[50..70)", "camunda:historyTimeToLive=\"P3650D\"");
+    }
+
+    private void addField(Page page, ModelFiles begun) {
+        Editing.addField(page, "c-address", "website", "企业网站", "Website");
+        gallery.look(page, "edit-form", "zh-CN");
+        page.locator("[data-view='preview']").click();
+        assertThat(page.locator(".form-preview").getByLabel("企业网站")).isEditable();
+        Editing.open(page, ENGLISH);
+
+        JsonNode form = JsonMapper.shared().readTree(files().texts().get(FORM));
+        ArrayNode company = (ArrayNode) form.at("/components/0/components");
+        JsonNode added = company.remove(company.size() - 1);
+        assertThat(added.path("key").asString()).isEqualTo("website");
+        assertThat(added.at("/properties/privacy").asString()).isEqualTo("public");
+        assertThat(form.toString()).isEqualTo(JsonMapper.shared().readTree(begun.texts().get(FORM)).toString());
+        assertThat(files().texts().get(ENGLISH).split("field.website=Website\n"))
+                .hasSize(2)
+                .satisfies(around -> assertThat(String.join("", around)).isEqualTo(begun.texts().get(ENGLISH)));
+        assertThat(files().texts().get(CHINESE)).contains("\nfield.website=企业网站\n");
+    }
+
+    private void translate(Page page) {
+        page.locator("#texts-new").fill("help.website");
+        page.locator("#texts-add").click();
+        page.keyboard().insertText("没有可不填");
+        page.locator("#texts-search").fill("");
+        page.locator("#texts-missing").check();
+        assertThat(page.locator(".texts-sheet tbody th")).hasText(new String[] {"help.website"});
+        gallery.look(page, "edit-texts", "zh-CN");
+        page.locator("[data-key='help.website'] [lang='en']").fill("If it has one");
+        Editing.open(page, TABLE);
+        assertThat(files().texts().get(ENGLISH)).contains("\nhelp.website=If it has one\n");
+        assertThat(files().texts().get(CHINESE)).contains("\nhelp.website=没有可不填\n");
+    }
+
+    private void lookOn(Page colleague) {
+        colleague.navigate(Tab.EDIT.address(id, "file", TABLE, "element", "risk-no-staff"));
+        assertThat(colleague.locator("tr[data-chosen]")).containsText("无用工计划");
+        assertThat(colleague.locator(".decision-canvas [contenteditable]")).hasCount(0);
+        colleague.navigate(Tab.EDIT.address(id, "file", FORM, "element", "legalRepId"));
+        assertThat(colleague.locator("#field-subject")).hasValue("legalRep");
+        assertThat(colleague.locator("#field-check option:checked")).hasText("Identity number");
+        assertThat(colleague.locator("#field-subject")).isDisabled();
+        assertThat(colleague.locator("[data-add]")).hasCount(0);
+    }
+
+    private ModelFiles files() {
+        return drafts.files(analyst, drafts.draft(analyst, id).last());
+    }
+}
