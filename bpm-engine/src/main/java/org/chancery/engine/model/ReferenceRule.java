@@ -26,18 +26,8 @@ final class ReferenceRule implements Rule {
                 .map(at -> at.getAttribute("id"))
                 .collect(Collectors.toSet());
         return Stream.concat(
-                Stream.concat(missing(files, decisions, processes), files.decisions().stream().flatMap(ReferenceRule::required)),
+                missing(files, decisions, processes),
                 files.processes().stream().flatMap(file -> Bpmn.all(file.root()).flatMap(at -> formKeys(file, at))));
-    }
-
-    /** The engine looks for a decision that another one requires in the same file only. */
-    private static Stream<Finding> required(ModelFile file) {
-        Set<String> here = ids(Stream.of(file), "decision");
-        return Bpmn.children(file.root()).flatMap(decision -> Bpmn.all(decision)
-                .filter(at -> "requiredDecision".equals(at.getLocalName()))
-                .map(at -> at.getAttribute("href").replaceFirst("^.*#", ""))
-                .filter(key -> !here.contains(key))
-                .map(key -> finding(file, decision, "model.missing-required", Map.of("key", key))));
     }
 
     private static Stream<Finding> formKeys(ModelFile file, Element at) {

@@ -93,7 +93,7 @@ class ChecksTest {
                         "model.key-twice same.bpmn licence",
                         "model.form-twice tax2.form ",
                         "model.key-twice b.dmn quota",
-                        "model.missing-required b.dmn quota");
+                        "table.requirement b.dmn quota");
     }
 
     @Test

@@ -1,16 +1,10 @@
 package org.chancery.console.editor;
 
-import java.io.IOException;
-import java.io.StringReader;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.chancery.engine.ModelFiles;
 
 /** The lines {@code element.<id>} in the two files of a process's texts. All other lines stay as they are. */
@@ -57,66 +51,20 @@ final class ElementNames {
         return files.texts().get(file);
     }
 
-    /** A changed name keeps its place; a new one goes before the first that sorts after it. */
     private static String with(String text, Map<String, String> changes) {
-        if (changes.isEmpty()) {
-            return text;
-        }
-        List<String> entries = entries(text);
-        List<String> ids = entries.stream()
-                .map(entry -> names(entry).keySet().stream().findFirst().orElse(""))
-                .toList();
-        SortedMap<String, String> added = new TreeMap<>(changes);
-        ids.forEach(added::remove);
-        StringBuilder written = new StringBuilder();
-        for (int i = 0; i < entries.size(); i++) {
-            String id = ids.get(i);
-            added.headMap(id).forEach((before, name) -> written.append(line(before, name)));
-            added.headMap(id).clear();
-            written.append(!id.isEmpty() && changes.containsKey(id) ? line(id, changes.get(id)) : entries.get(i));
-        }
-        added.forEach((id, name) -> written.append(line(id, name)));
-        return written.toString();
-    }
-
-    /** Lines with their ends; those that a backslash continues, together. */
-    private static List<String> entries(String text) {
-        List<String> entries = new ArrayList<>();
-        StringBuilder entry = new StringBuilder();
-        for (String line : text.lines().toList()) {
-            boolean comment = entry.isEmpty() && line.matches("\\s*[#!].*");
-            int backslashes = 0;
-            while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {
-                backslashes++;
-            }
-            entry.append(line).append('\n');
-            if (comment || backslashes % 2 == 0) {
-                entries.add(entry.toString());
-                entry.setLength(0);
-            }
-        }
-        if (!entry.isEmpty()) {
-            entries.add(entry + "\n");
-        }
-        return entries;
-    }
-
-    private static String line(String id, String name) {
-        String value = name.replaceAll("\\s+", " ").strip().replace("\\", "\\\\");
-        return value.isEmpty() ? "" : ELEMENT + id.replaceAll("[\\s=:\\\\]", "\\\\$0") + "=" + value + "\n";
+        Map<String, String> texts = new HashMap<>();
+        changes.forEach((id, name) ->
+                texts.put(ELEMENT + id, name.replaceAll("\\s+", " ").strip()));
+        return changes.isEmpty() ? text : new TextLines(text).with(texts);
     }
 
     private static Map<String, String> names(String text) {
-        Properties texts = new Properties();
-        try {
-            texts.load(new StringReader(text));
-        } catch (IOException | IllegalArgumentException unreadable) {
-            return Map.of(); // the checks name it
-        }
         Map<String, String> names = new HashMap<>();
-        texts.stringPropertyNames().stream()
-                .filter(key -> key.startsWith(ELEMENT))
-                .forEach(key -> names.put(key.substring(ELEMENT.length()), texts.getProperty(key)));
+        new TextLines(text).texts().forEach((key, name) -> {
+            if (key.startsWith(ELEMENT)) {
+                names.put(key.substring(ELEMENT.length()), name);
+            }
+        });
         return names;
     }
 }

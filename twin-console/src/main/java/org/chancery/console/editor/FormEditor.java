@@ -30,7 +30,7 @@ final class FormEditor extends ScriptedEditor {
     Map<String, Object> kit(ModelFiles files) {
         return Map.of(
                 "sayings",
-                words("org.chancery.console.messages", "form.", language()),
+                ProcessKit.texts("org.chancery.console.messages", "form.", language()),
                 "fresh",
                 Stream.of(Texts.CHINESE, Texts.ENGLISH)
                         .collect(Collectors.toMap(Object::toString, language -> words("form.fresh.", language))),

@@ -48,7 +48,7 @@ final class ProcessKit {
     }
 
     /** Those whose keys begin so, by the rest of their keys. */
-    private static Map<String, String> texts(String name, String prefix, Locale language) {
+    static Map<String, String> texts(String name, String prefix, Locale language) {
         ResourceBundle bundle = ResourceBundle.getBundle(name, language);
         Map<String, String> texts = new TreeMap<>();
         bundle.keySet().stream()

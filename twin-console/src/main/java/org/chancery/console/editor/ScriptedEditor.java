@@ -5,8 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.ResourceBundle;
-import java.util.stream.Collectors;
 import org.chancery.console.shell.Texts;
 import org.chancery.engine.ModelFiles;
 import tools.jackson.databind.JsonNode;
@@ -70,8 +68,8 @@ abstract class ScriptedEditor extends FileEditor {
         opened = new Opened(file, files.texts().get(file), texts(files, file), editable, listener);
         told.clear();
         told.putAll(files.texts());
-        Map<String, String> words = words(WORDS, "all.", language());
-        words.putAll(words(WORDS, kind + ".", language()));
+        Map<String, String> words = words("all.", language());
+        words.putAll(words(kind + ".", language()));
         Map<String, Object> given = new HashMap<>(kit(files));
         given.putAll(Map.of("opening", ++opening, "file", file, "content", opened.content(), "editable", editable));
         given.putAll(Map.of("texts", opened.texts().all(), "language", language().toString(), "words", words));
@@ -93,15 +91,7 @@ abstract class ScriptedEditor extends FileEditor {
     }
 
     static Map<String, String> words(String prefix, Locale language) {
-        return words(WORDS, prefix, language);
-    }
-
-    /** Those whose keys begin so, by the rest of their keys. */
-    static Map<String, String> words(String bundle, String prefix, Locale language) {
-        ResourceBundle all = ResourceBundle.getBundle(bundle, language);
-        return all.keySet().stream()
-                .filter(key -> key.startsWith(prefix))
-                .collect(Collectors.toMap(key -> key.substring(prefix.length()), all::getString, (a, b) -> a, HashMap::new));
+        return ProcessKit.texts(WORDS, prefix, language);
     }
 
     private void changed(JsonNode event) {

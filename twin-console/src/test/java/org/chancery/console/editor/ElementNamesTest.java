@@ -28,8 +28,7 @@ class ElementNamesTest {
                 element.a=One
                 element.b=Two
                 element.d=Fourth
-                title=P
-                """);
+                title=P""");
         assertThat(files.get("p_zh_CN.properties")).isSameAs(FILES.texts().get("p_zh_CN.properties"));
     }
 
