@@ -126,14 +126,6 @@ export class FormBoard {
     }
   }
 
-  /** @returns whether its row has the room */
-  resize(field, columns) {
-    const row = this.editor.get('formLayouter').getRowForField(field);
-    if (this.editor.get('formLayoutValidator').validateField(field, columns, row)) return false;
-    this.edit(field, { layout: { ...field.layout, columns } });
-    return true;
-  }
-
   /** Into a row of its own, past the row before or after; a field that shares its row only leaves it. */
   move(field, direction) {
     const parent = this.#parent(field);

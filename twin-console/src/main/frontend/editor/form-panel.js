@@ -9,7 +9,6 @@ const RESERVED = ['applicant', 'caseNumber', 'organisation'];
 const TEXTS = ['textfield', 'textarea'];
 const CHOICE = ['radio', 'select'];
 const CHECKS = ['citizen-id', 'credit-code', 'company-name'];
-const WIDTHS = [16, 12, 10, 8, 6, 5, 4];
 
 export const OPTIONS = [...CHOICE, 'checklist', 'taglist'];
 export const VALUES = [...TEXTS, 'number', 'checkbox', 'datetime', ...OPTIONS, 'dynamiclist'];
@@ -172,11 +171,7 @@ export class FormPanel {
   }
 
   #place(field) {
-    const widths = WIDTHS.map((columns) => [String(columns), `${Math.round((columns * 100) / 16)} %`]);
     return [
-      this.#choice('width', field.layout?.columns, ['', ...widths], (columns) =>
-        this.board.resize(field, Number(columns) || null) ? undefined : 'width.unusable',
-      ),
       this.#checked('hide', field.conditional?.hide?.replace(/^=/, ''), (hide) => this.#set('conditional', { hide: hide && `=${hide}` })),
       make(
         'div',
