@@ -24,6 +24,7 @@ class DaysForm extends Div {
                 click -> Range.days(first.value() + ".." + last.value(), time.zone())
                         .ifPresentOrElse(chosen, () -> problem.setText(getTranslation("figures.days.wrong"))));
         show.setId("days-show");
+        show.addClassName("action");
         add(first, last, show, problem);
     }
 

@@ -52,6 +52,7 @@ class VariantList extends Div {
                         .map(this::getTranslation)
                         .toList());
         title.getElement().setAttribute("aria-live", "polite");
+        more.addClassName("action");
         path.addClassName("variant-path");
         add(rows, more, title, diagram, path);
         listMore();
@@ -72,6 +73,7 @@ class VariantList extends Div {
             title.getElement().executeJs("this.scrollIntoView({block: 'center'})");
         });
         choice.getElement().setAttribute("aria-pressed", "false");
+        choice.addClassName("action");
         choices.add(choice);
         Div way = new Div(choice, new Span(index == 0 ? getTranslation("insight.usual") : difference(variant)));
         way.addClassName("variant");
