@@ -115,7 +115,7 @@ final class Gallery {
     }
 
     /** Chromium has once left a picture unanswered. It is asked again, after a change for which it has to draw. */
-    private void picture(Page page, String look) {
+    void picture(Page page, String look) {
         Page.ScreenshotOptions options = new Page.ScreenshotOptions()
                 .setPath(folder.resolve(look + ".png"))
                 .setAnimations(ScreenshotAnimations.DISABLED);

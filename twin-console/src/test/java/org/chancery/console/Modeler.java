@@ -2,6 +2,7 @@ package org.chancery.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
@@ -34,6 +35,22 @@ record Modeler(Page page) {
         page.mouse().move(x + right / 2.0, y + down / 2.0);
         page.mouse().move(x + right, y + down);
         page.mouse().up();
+    }
+
+    /** Cuts a step out, which joins the flows around it, and pastes it into another flow. */
+    void moveInto(String element, String flow) {
+        page.locator(".process-canvas .djs-container > svg").focus();
+        page.keyboard().press("Control+x");
+        assertThat(shape(element)).hasCount(0);
+        page.locator("chancery-process-editor")
+                .evaluate("({ modeler }, flow) => modeler.get('canvas').scrollToElement(flow, 200)", flow);
+        BoundingBox box = shape(flow).locator(".djs-hit").boundingBox();
+        page.mouse().move(box.x, box.y - 60);
+        page.keyboard().press("Control+v");
+        page.mouse().move(box.x + box.width / 2, box.y + box.height / 2, new Mouse.MoveOptions().setSteps(4));
+        page.mouse().down();
+        page.mouse().up();
+        assertThat(shape(element)).hasCount(1);
     }
 
     /** A field of the selected element: {@code name}, {@code condition}, {@code office-targetDuration}, … */
