@@ -2,6 +2,9 @@ package org.chancery.processes.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.chancery.ledger.Quorum;
+import org.chancery.ledger.QuorumConfig;
+import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +18,10 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
-import org.chancery.engine.InMemoryLedger;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Scenarios;
 import org.chancery.engine.Scenarios.Part;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.processes.est.EstChecks;
 import org.chancery.processes.est.EstService;
 import org.chancery.processes.evl.EvlService;
@@ -37,11 +38,12 @@ class ShippedScenariosTest {
     private static final ServiceBundle EST = EstService.bundle(LEGAL);
     private static final ServiceBundle EVL = EvlService.bundle(LEGAL);
 
+    private static Quorum quorum;
     private static Engine engine;
 
     /** Long after the days on which they play: whom a scenario calls unborn is born by then. */
     @BeforeAll
-    static void open() {
+    static void open(@TempDir Path data) {
         Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
         EngineConfig config = new EngineConfig(
                 "engine-1",
@@ -50,12 +52,14 @@ class ShippedScenariosTest {
                 List.of(EVL, EST),
                 EstChecks.all(clock, LEGAL),
                 false);
-        engine = EngineNode.start(config, new InMemoryLedger(), new KeysInMemory());
+        quorum = Quorum.start(QuorumConfig.singleMachine("scenarios.example/main", data));
+        engine = EngineNode.start(config, quorum.ledger(), quorum.personKeys());
     }
 
     @AfterAll
     static void close() {
         engine.close();
+        quorum.close();
     }
 
     @Test
