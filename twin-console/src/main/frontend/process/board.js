@@ -14,6 +14,7 @@ import panelCss from '@bpmn-io/properties-panel/dist/assets/properties-panel.css
 import templatesCss from 'bpmn-js-element-templates/dist/assets/element-templates.css?inline';
 import { showMarks } from './marks.js';
 import { Names, namesSchema } from './names.js';
+import { keepOrder } from './order.js';
 import { addStyle, COLOURS, make } from './page.js';
 import panel from './panel.js';
 import readOnly from './read-only.js';
@@ -71,6 +72,7 @@ export class Board {
       const original = parse(this.given.xml);
       const drawn = original.getElementsByTagNameNS('*', 'BPMNPlane').length > 0;
       const { warnings } = await this.modeler.importXML(drawn ? readable(original) : await this.layOut(readable(original)));
+      this.reorder = keepOrder(this.modeler.getDefinitions());
       this.untouched = await this.serialised();
       this.remainder = new Remainder(original, parse(this.untouched), !drawn);
       if (warnings.length > 0) this.tell('own.unread', warnings.map(({ message }) => message));
@@ -80,6 +82,7 @@ export class Board {
       this.host.replaceChildren(make('p', { class: 'empty', role: 'alert' }, this.t('own.unreadable'), ' ', reason));
       return false;
     }
+    await panelListens();
     this.listen();
     this.look(view);
     return true;
@@ -173,6 +176,7 @@ export class Board {
   }
 
   async serialised() {
+    this.reorder();
     return (await this.names.asInFile(this.modeler.getDefinitions(), () => this.modeler.saveXML({ format: true }))).xml;
   }
 
@@ -184,6 +188,13 @@ export class Board {
     this.modeler = undefined;
   }
 }
+
+/** The panel follows the selection only once it has been painted, or after 100 ms in a window that paints nothing. */
+const panelListens = () =>
+  new Promise((resolve) => {
+    requestAnimationFrame(() => setTimeout(resolve));
+    setTimeout(() => setTimeout(resolve), 100);
+  });
 
 const OPEN_AT_FIRST = Object.fromEntries(
   [

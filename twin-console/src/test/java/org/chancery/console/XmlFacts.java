@@ -62,6 +62,9 @@ record XmlFacts(Map<String, String> facts) {
             String id = child instanceof Element element ? element.getAttribute("id") : "";
             String step = name(child) + (id.isEmpty() || like.contains(id) ? "[" + like.size() + "]" : "#" + id);
             like.add(id);
+            if (!text.toString().isBlank()) {
+                facts.put(path + "/" + step + " after", text.toString().strip());
+            }
             if (child instanceof Element element) {
                 attributes(element, path + "/" + step);
                 read(element, path + "/" + step);

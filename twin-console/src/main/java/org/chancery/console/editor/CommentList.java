@@ -79,6 +79,11 @@ class CommentList extends RemarkList {
                 selected.isEmpty() ? getTranslation("edit.whole-file") : name(selected, open.texts(getLocale()))));
     }
 
+    /** A save may have named what is selected. */
+    void nameAnew() {
+        about(element);
+    }
+
     private void comment() {
         if (attempt.test(() -> drafts().comment(open.actor(), open.id(), file, element, text.value()))) {
             text.clear();

@@ -133,6 +133,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
 
     private void saved() {
         showHead();
+        comments.nameAnew();
         findings.check(open, shown.file());
     }
 
