@@ -146,7 +146,7 @@ public interface Enactments {
             int warnings,
             Map<Severity, Long> changes,
             Map<String, Boolean> scenarios,
-            Optional<Backtest> backtest) {
+            Optional<Backtests.Summary> backtest) {
 
         public long changes(Severity severity) {
             return changes.getOrDefault(severity, 0L);
@@ -156,9 +156,6 @@ public interface Enactments {
             return scenarios.values().stream().filter(passed -> !passed).count();
         }
     }
-
-    /** What is kept of a {@link Backtests.Summary}. */
-    record Backtest(int cases, int changed, int better, int worse, int undecided) {}
 
     /** @param code key of its sentence in the message bundle */
     record Obstacle(String code, Map<String, Object> details) {}

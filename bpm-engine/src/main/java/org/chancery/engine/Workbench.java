@@ -54,9 +54,6 @@ public record Workbench(
                         .collect(Collectors.groupingBy(Comparisons.Change::severity, Collectors.counting())),
                 played.stream()
                         .collect(Collectors.toMap(Scenarios.Result::file, Scenarios.Result::passed, Boolean::logicalAnd)),
-                backtests
-                        .finished(actor, files)
-                        .map(run -> new Enactments.Backtest(
-                                run.cases(), run.changed(), run.better(), run.worse(), run.undecided())));
+                backtests.finished(actor, files));
     }
 }

@@ -320,6 +320,20 @@ class EnactmentsTest {
         refuses("enactment.unchanged", () -> law.propose(law.draft("nothing", "so"), AT_ONCE));
     }
 
+    @Test
+    void whatIsAttachedIsKeptAndStandsInTheProposalsRecord() {
+        String draft = law.draft();
+        Evidence found = law.evidence(draft);
+        Optional<Backtests.Summary> backtest = Optional.of(new Backtests.Summary(1000, 12, 9, 3, 0));
+        Evidence attached = new Evidence(found.revision(), found.files(), 0, 0, found.changes(), Map.of(), backtest);
+
+        String id = enactments.propose(ANALYST, AT_ONCE, attached);
+
+        assertThat(law.newest(draft).evidence()).isEqualTo(attached);
+        assertThat(law.told("enactment-proposed", id).getFirst())
+                .contains("\"COSMETIC\":1", "\"cases\":1000", "\"worse\":3", Legislature.files(law.service()).hash());
+    }
+
     private Evidence claimed(String draft, Map<String, Boolean> scenarios) {
         String files = law.drafts().files(ANALYST, law.last(draft)).hash();
         return new Evidence(law.last(draft), files, 0, 0, Map.of(), scenarios, Optional.empty());

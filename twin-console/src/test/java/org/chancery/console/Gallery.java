@@ -1,10 +1,10 @@
 package org.chancery.console;
 
-import com.microsoft.playwright.TimeoutError;
-import com.microsoft.playwright.options.ViewportSize;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.TimeoutError;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ScreenshotAnimations;
+import com.microsoft.playwright.options.ViewportSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -47,6 +47,8 @@ final class Gallery {
             "乌鲁木齐沙枣软件有限公司",
             LyingLeaderIT.GROUND,
             "住所证明与申请不符",
+            "补办银行开户",
+            "Make good: bank account booking",
             "中文",
             "Powered by bpmn.io");
 

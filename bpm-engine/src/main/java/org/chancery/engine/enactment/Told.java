@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.Backtests;
 import org.chancery.engine.Comparisons.Severity;
-import org.chancery.engine.Enactments.Backtest;
 import org.chancery.engine.Enactments.Enactment;
 import org.chancery.engine.Enactments.Evidence;
 import org.chancery.engine.Enactments.State;
@@ -54,7 +54,7 @@ final class Told {
                 .collect(Collectors.joining()));
     }
 
-    private static Map<String, Integer> figures(Backtest backtest) {
+    private static Map<String, Integer> figures(Backtests.Summary backtest) {
         return Map.of(
                 "cases", backtest.cases(),
                 "changed", backtest.changed(),

@@ -6,8 +6,8 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import org.chancery.console.workbench.Tab;
+import org.chancery.engine.Backtests;
 import org.chancery.engine.Comparisons.Severity;
-import org.chancery.engine.Enactments.Backtest;
 import org.chancery.engine.Enactments.Evidence;
 
 /** What was found of a revision, each with the way to the screen that has all of it. */
@@ -61,7 +61,7 @@ class Attached extends UnorderedList {
                 getTranslation("enact.changes", breaking, outcomes, evidence.changes(Severity.COSMETIC)));
     }
 
-    private void backtest(Backtest run) {
+    private void backtest(Backtests.Summary run) {
         item(
                 Tab.BACKTEST,
                 run.changed() + run.undecided() > 0 ? Verdict.MIND : Verdict.GOOD,
