@@ -35,7 +35,6 @@ class SideBySide extends Section {
         files = changes.stream()
                 .filter(change -> !change.file().isEmpty())
                 .collect(Collectors.groupingBy(Change::file, LinkedHashMap::new, Collectors.toList()));
-        addClassName("side-by-side");
         pair.addClassName("side-pair");
         Div head = new Div(new H2(getTranslation("changes.side-by-side")));
         head.addClassName("side-files");
