@@ -28,7 +28,7 @@ final class ChangeWords {
 
     String sentence() {
         String sentence = text(change.code(), "").orElse(change.code());
-        return sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1);
+        return english ? sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1) : sentence;
     }
 
     List<String> particulars() {
