@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import java.util.List;
 import java.util.Map;
+import org.w3c.dom.Element;
 
 /**
  * One decision of a DMN file as people read it, whether or not the engine would take it. What the file leaves out is
@@ -24,6 +25,11 @@ public record Decision(
     /** In the file's order; none if it is not well-formed XML. No reference out of it is followed. */
     public static List<Decision> in(String dmn) {
         return DecisionFile.read(dmn);
+    }
+
+    /** Of a file that {@link ModelXml} has read. */
+    public static List<Decision> in(Element root) {
+        return DecisionFile.read(root);
     }
 
     /** Of all {@code .dmn} files, in the order of their names. */

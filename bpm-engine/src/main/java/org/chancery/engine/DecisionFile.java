@@ -18,11 +18,14 @@ final class DecisionFile {
     /** @return none if the file cannot be read, which its check tells */
     static List<Decision> read(String dmn) {
         try {
-            Element root = ModelXml.parse(dmn.getBytes(StandardCharsets.UTF_8));
-            return children(root, "decision").stream().map(DecisionFile::decision).toList();
+            return read(ModelXml.parse(dmn.getBytes(StandardCharsets.UTF_8)));
         } catch (SAXException | IOException unreadable) {
             return List.of();
         }
+    }
+
+    static List<Decision> read(Element root) {
+        return children(root, "decision").stream().map(DecisionFile::decision).toList();
     }
 
     private static Decision decision(Element decision) {

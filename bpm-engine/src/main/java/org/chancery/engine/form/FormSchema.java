@@ -52,8 +52,24 @@ public record FormSchema(String id, List<FormField> fields) {
 
     /** Why a schema cannot be used. */
     public static final class Malformed extends Exception {
-        private Malformed(String reason) {
-            super(reason);
+
+        private final String code;
+        private final String name;
+
+        /** @param name the key, path or type that is at fault; empty text if it is the form as a whole */
+        private Malformed(String code, String name) {
+            super(code + " '" + name + "'");
+            this.code = code;
+            this.name = name;
+        }
+
+        /** Of its text in the message bundles. */
+        public String code() {
+            return code;
+        }
+
+        public Map<String, Object> details() {
+            return Map.of("name", name);
         }
     }
 
@@ -75,23 +91,23 @@ public record FormSchema(String id, List<FormField> fields) {
         try {
             root = JSON.readTree(schema);
         } catch (JsonProcessingException e) {
-            throw new Malformed("not JSON: " + e.getOriginalMessage());
+            throw new Malformed("form.malformed", "");
         }
         if (!root.isObject()) {
-            throw new Malformed("it is no JSON object");
+            throw new Malformed("form.malformed", "");
         }
         if (root.toString().codePoints().anyMatch(FormSchema::isHalfACharacter)) {
-            throw new Malformed("it contains half of a character (an unpaired \\ud800 to \\udfff)");
+            throw new Malformed("form.half-character", "");
         }
         String id = root.path("id").asText("");
         if (id.isEmpty()) {
-            throw new Malformed("the form has no id");
+            throw new Malformed("form.no-id", "");
         }
         List<FormField> fields = fields(root.path("components"));
         Set<String> keys = new HashSet<>();
         for (FormField field : fields) {
             if (!keys.add(field.key())) {
-                throw new Malformed("the key '" + field.key() + "' is used twice");
+                throw new Malformed("form.key-twice", field.key());
             }
         }
         requireChoices(fields);
@@ -109,8 +125,7 @@ public record FormSchema(String id, List<FormField> fields) {
                                     && other.kind() == FormField.Kind.CHOICE
                                     && !other.readOnly()
                                     && other.options().contains(condition.get().option()))) {
-                throw new Malformed(
-                        "requiredIf of '" + field.key() + "' must name a choice of this form as KEY=OPTION");
+                throw new Malformed("form.required-if", field.key());
             }
             requireChoices(field.items());
         }
@@ -118,14 +133,14 @@ public record FormSchema(String id, List<FormField> fields) {
 
     private static List<FormField> fields(JsonNode components) throws Malformed {
         if (!components.isArray() && !components.isMissingNode()) {
-            throw new Malformed("'components' must be a list");
+            throw new Malformed("form.components", "");
         }
         List<FormField> fields = new ArrayList<>();
         for (JsonNode component : components) {
             String type = component.path("type").asText();
             if ("group".equals(type)) {
                 if (!component.path("path").asText("").isEmpty()) {
-                    throw new Malformed("a group must not nest its values under a path");
+                    throw new Malformed("form.group-path", component.path("path").asText());
                 }
                 fields.addAll(fields(component.path("components")));
             } else if (!STATIC.contains(type)) {
@@ -140,29 +155,28 @@ public record FormSchema(String id, List<FormField> fields) {
         String key =
                 component.path(kind == FormField.Kind.LIST ? "path" : "key").asText("");
         if (RESERVED.contains(key)) {
-            throw new Malformed("the key '" + key + "' is reserved");
+            throw new Malformed("form.key-reserved", key);
         }
         if (!key.matches("[A-Za-z_][A-Za-z0-9_]{0,63}")) {
-            throw new Malformed(
-                    "'" + key + "' is no usable field key: a letter, then letters, digits or _, at most 64");
+            throw new Malformed("form.key", key);
         }
         JsonNode properties = component.path("properties");
         String privacy = properties.path("privacy").asText("personal"); // a forgotten mark must not cost privacy
         if (!privacy.equals("personal") && !privacy.equals("public")) {
-            throw new Malformed("privacy of '" + key + "' must be personal or public");
+            throw new Malformed("form.privacy-value", key);
         }
         Optional<String> check = Optional.ofNullable(properties.path("check").textValue());
         if (check.isPresent() && kind != FormField.Kind.TEXT) {
-            throw new Malformed("'" + key + "' names a check, but only text is checked");
+            throw new Malformed("form.check-of-no-text", key);
         }
         boolean title = properties.path("title").asBoolean(false);
         if (title && privacy.equals("personal")) {
-            throw new Malformed("'" + key + "' cannot be the title: it is personal");
+            throw new Malformed("form.personal-title", key);
         }
         List<FormField> items = kind == FormField.Kind.LIST ? fields(component.path("components")) : List.of();
         String subject = subject(key, kind, privacy, properties, items);
         if (privacy.equals("public")) {
-            allPublic(key, items);
+            allPublic(items);
         }
         return new FormField(
                 key,
@@ -180,11 +194,10 @@ public record FormSchema(String id, List<FormField> fields) {
                 items);
     }
 
-    private static void allPublic(String list, List<FormField> items) throws Malformed {
+    private static void allPublic(List<FormField> items) throws Malformed {
         for (FormField item : items) {
             if (item.personal()) {
-                throw new Malformed("the list '" + list + "' is public, but its field '" + item.key()
-                        + "' is personal: mark the field public, or the list personal");
+                throw new Malformed("form.personal-in-public", item.key());
             }
         }
     }
@@ -195,20 +208,19 @@ public record FormSchema(String id, List<FormField> fields) {
             throws Malformed {
         String subject = properties.path("subject").asText(FormField.APPLICANT);
         if (properties.has("subject") && !privacy.equals("personal")) {
-            throw new Malformed("'" + key + "' has a subject, but is public");
+            throw new Malformed("form.subject-of-public", key);
         }
         if (!subject.matches("[A-Za-z][A-Za-z0-9]{0,63}")) {
-            throw new Malformed("the subject of '" + key + "' must be a letter, then letters or digits, at most 64");
+            throw new Malformed("form.subject-name", key);
         }
         if (items.stream().anyMatch(item -> !item.subject().equals(FormField.APPLICANT))) {
-            throw new Malformed("the subject of fields of the list '" + key + "' is the list's to say");
+            throw new Malformed("form.subject-in-list", key);
         }
         if (subject.equals(FormField.EACH) && kind != FormField.Kind.LIST) {
-            throw new Malformed("the subject of '" + key + "' cannot be 'each': it is no list");
+            throw new Malformed("form.subject-each", key);
         }
         if (subject.equals(FormField.EACH) && key.length() > LONGEST_LIST_OF_PERSONS) {
-            throw new Malformed("the key '" + key + "' is too long for a list of persons: at most "
-                    + LONGEST_LIST_OF_PERSONS + " characters");
+            throw new Malformed("form.list-key", key);
         }
         return subject;
     }
@@ -223,7 +235,7 @@ public record FormSchema(String id, List<FormField> fields) {
             case "datetime" ->
                 "date".equals(component.path("subtype").asText("date")) ? FormField.Kind.DATE : FormField.Kind.TIME;
             case "dynamiclist" -> FormField.Kind.LIST;
-            default -> throw new Malformed("components of type '" + type + "' are not supported");
+            default -> throw new Malformed("form.component-type", type);
         };
     }
 
@@ -241,7 +253,7 @@ public record FormSchema(String id, List<FormField> fields) {
         }
         String[] sides = properties.path("requiredIf").asText().split("=", -1);
         if (sides.length != 2) {
-            throw new Malformed("requiredIf of '" + key + "' must name a choice of this form as KEY=OPTION");
+            throw new Malformed("form.required-if", key);
         }
         return Optional.of(new FormField.Chosen(sides[0].strip(), sides[1].strip()));
     }
@@ -262,9 +274,9 @@ public record FormSchema(String id, List<FormField> fields) {
                     number(validate.path("max")),
                     length(component.path("decimalDigits")));
         } catch (PatternSyntaxException e) {
-            throw new Malformed("the pattern of '" + key + "' is not a regular expression: " + e.getDescription());
+            throw new Malformed("form.pattern", key);
         } catch (NumberFormatException e) {
-            throw new Malformed("a bound of '" + key + "' is no number, or negative");
+            throw new Malformed("form.bound", key);
         }
     }
 

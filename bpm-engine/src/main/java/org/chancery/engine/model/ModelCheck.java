@@ -43,6 +43,7 @@ public final class ModelCheck {
             new InboxColumnRule(),
             new MessageRule(),
             new TemplateRule(),
+            new ChoiceRule(),
             TableRule.ERRORS,
             new DecisionResultRule());
 
@@ -132,7 +133,7 @@ public final class ModelCheck {
                             "form.unknown-check",
                             Map.of("check", field.check().get()))));
         } catch (FormSchema.Malformed e) {
-            findings.add(new Finding(name, "", "form.malformed", Map.of("reason", e.getMessage())));
+            findings.add(new Finding(name, "", e.code(), e.details()));
         }
     }
 

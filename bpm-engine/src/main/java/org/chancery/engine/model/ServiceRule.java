@@ -48,10 +48,18 @@ final class ServiceRule implements Rule {
                         .stream(),
                 called(at).flatMap(name -> Stream.ofNullable(works.get(name))));
         boolean followedUp = processes.containsKey(Ratings.FOLLOW_UP) || files.known().test(Ratings.FOLLOW_UP);
+        Ways.Effort effort = new Ways.Effort();
+        Function<Element, Stream<Fault>> faults = process -> {
+            try {
+                return new Service(process, new Ways(process, processes, effort), effects).faults(followedUp).stream();
+            } catch (Ways.TooIntricate unknown) {
+                return Stream.of(new Fault(process, "service.too-intricate"));
+            }
+        };
         return files.processes().stream()
                 .flatMap(ServiceRule::processes)
                 .filter(ServiceRule::isService)
-                .flatMap(process -> new Service(process, new Ways(process, processes), effects).faults(followedUp))
+                .flatMap(faults)
                 .distinct()
                 .map(fault -> Rule.finding(file.apply(fault.at()), fault.at(), fault.code(), Map.of()));
     }
@@ -60,10 +68,11 @@ final class ServiceRule implements Rule {
 
     private record Service(Element process, Ways ways, Function<Element, Stream<Effects>> effects) {
 
-        Stream<Fault> faults(boolean followedUp) {
+        List<Fault> faults(boolean followedUp) {
             Set<Element> all = ways.reached(ways.starts(), at -> false);
             return Stream.of(clocks(all), statuses(), rating(all, followedUp), refusals(all))
-                    .flatMap(Function.identity());
+                    .flatMap(Function.identity())
+                    .toList();
         }
 
         /** No department has a case before its time is counted. */
@@ -89,10 +98,13 @@ final class ServiceRule implements Rule {
             return followedUp ? Stream.empty() : Stream.of(new Fault(process, "service.no-follow-up"));
         }
 
-        /** A person of the office stands between a refusal and the filing or table that led to it, or can still follow. */
+        /** A person of the office stands between a refusal and what led to it by itself, or can still follow. */
         private Stream<Fault> refusals(Set<Element> all) {
-            List<Element> machines = Stream.concat(
-                            ways.starts().stream(), all.stream().filter(at -> Bpmn.is(at, "businessRuleTask")))
+            List<Element> machines = Stream.of(
+                            ways.starts().stream(),
+                            all.stream().filter(at -> Bpmn.is(at, "businessRuleTask")),
+                            all.stream().filter(ServiceRule::isOfADepartment).flatMap(ways::befalling))
+                    .flatMap(Function.identity())
                     .toList();
             return ways.reached(machines, ServiceRule::isOfADepartment).stream()
                     .filter(at -> effects.apply(at).anyMatch(one -> one.statuses().contains(Status.REFUSED)))

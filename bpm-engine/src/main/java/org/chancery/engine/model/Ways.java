@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,12 +24,37 @@ final class Ways {
     /** @param instead whether the case leaves the step by it, rather than going there besides */
     private record Way(Element to, boolean instead) {}
 
+    /** Bounds the time and memory of one check: ways, and walks along them, can number the square of the steps. */
+    static final class Effort {
+
+        /** Steps and ways that may still be looked at. */
+        private int left = 2_000_000;
+
+        private void spend(int steps) {
+            left = Math.max(left - steps, -1);
+            if (left < 0) {
+                throw new TooIntricate();
+            }
+        }
+    }
+
+    /** Thrown by the constructor and each walk once the {@link Effort} is spent. */
+    static final class TooIntricate extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+    }
+
+    private static final Set<String> RAISED =
+            Set.of("errorEventDefinition", "escalationEventDefinition", "cancelEventDefinition");
+
+    private final Effort effort;
     private final Map<Element, List<Way>> from = new HashMap<>();
     private final Map<String, Element> processes;
     private final List<Element> starts;
 
     /** @param processes all of the same files, by their keys */
-    Ways(Element process, Map<String, Element> processes) {
+    Ways(Element process, Map<String, Element> processes, Effort effort) {
+        this.effort = effort;
         this.processes = processes;
         this.starts = starts(process);
         Set<Element> seen = new HashSet<>(Set.of(process));
@@ -42,9 +68,14 @@ final class Ways {
         return starts;
     }
 
+    /** The events on its border that come about without whoever does the step: a timer, a message, a condition. */
+    Stream<Element> befalling(Element step) {
+        return ways(step).stream().map(Way::to).filter(at -> Bpmn.is(at, "boundaryEvent") && !isRaised(at));
+    }
+
     /** All that can be reached from these steps without going through one that {@code stops}; those are left out. */
-    Set<Element> reached(Collection<Element> sources, Predicate<Element> stops) {
-        Set<Element> reached = new LinkedHashSet<>();
+    SequencedSet<Element> reached(Collection<Element> sources, Predicate<Element> stops) {
+        SequencedSet<Element> reached = new LinkedHashSet<>();
         Deque<Element> next = new ArrayDeque<>(sources);
         while (!next.isEmpty()) {
             Element at = next.poll();
@@ -57,10 +88,13 @@ final class Ways {
 
     /** The ends at which a case can stop although no branch of it has passed a step that {@code settles}. */
     List<Element> endsWithout(Predicate<Element> settles) {
-        Set<Element> before = reached(starts, settles.or(Ways::isThrown));
+        Set<Element> lastFirst = reached(starts, settles.or(Ways::isThrown)).reversed();
         Set<Element> open = new HashSet<>();
         for (boolean grown = true; grown; ) {
-            grown = open.addAll(before.stream().filter(at -> leavesOpen(at, open)).toList());
+            grown = false;
+            for (Element at : lastFirst) {
+                grown |= leavesOpen(at, open) && open.add(at);
+            }
         }
         return reached(starts, at -> !open.contains(at)).stream()
                 .filter(this::isEnd)
@@ -82,10 +116,13 @@ final class Ways {
     }
 
     private List<Way> ways(Element at) {
-        return from.getOrDefault(at, List.of());
+        List<Way> ways = from.getOrDefault(at, List.of());
+        effort.spend(1 + ways.size());
+        return ways;
     }
 
     private void add(Element at, Element to, boolean instead) {
+        effort.spend(1);
         if (at != null && to != null) { // a reference that leads nowhere is another rule's
             from.computeIfAbsent(at, none -> new ArrayList<>()).add(new Way(to, instead));
         }
@@ -94,16 +131,20 @@ final class Ways {
     /** Joins the steps of one scope. @return the scopes that they lead into */
     private Stream<Element> join(Element scope) {
         Map<String, Element> steps = new HashMap<>();
-        Bpmn.children(scope).forEach(step -> steps.put(step.getAttribute("id"), step));
+        within(scope).forEach(step -> steps.put(step.getAttribute("id"), step));
         List<Element> inner = new ArrayList<>();
         for (Element at : Bpmn.children(scope).toList()) {
             if (Bpmn.is(at, "sequenceFlow")) {
                 Element target = steps.get(at.getAttribute("targetRef"));
                 exits(steps.get(at.getAttribute("sourceRef"))).forEach(exit -> add(exit, target, true));
             } else if (Bpmn.is(at, "boundaryEvent")) {
-                add(steps.get(at.getAttribute("attachedToRef")), at, interrupts(at));
+                Element host = steps.get(at.getAttribute("attachedToRef"));
+                add(host, at, interrupts(at));
+                if (host != null && isRaised(at) && content(host) instanceof Element content) {
+                    raising(content).forEach(event -> add(event, at, false));
+                }
             } else if (Bpmn.is(at, "intermediateThrowEvent") && !link(at).isEmpty()) {
-                steps.values().stream()
+                within(scope)
                         .filter(other -> Bpmn.is(other, "intermediateCatchEvent") && link(other).equals(link(at)))
                         .forEach(other -> add(at, other, true));
             } else if (content(at) instanceof Element content) {
@@ -121,8 +162,26 @@ final class Ways {
     /** Where the flows that leave a step begin: at the ends of what it holds, or at the step itself. */
     private Stream<Element> exits(Element step) {
         return step != null && content(step) instanceof Element content
-                ? Bpmn.children(content).filter(at -> Bpmn.is(at, "endEvent") && !isThrown(at))
+                ? within(content).filter(at -> Bpmn.is(at, "endEvent") && !isThrown(at))
                 : Stream.of(step);
+    }
+
+    /** The events in a scope, however deep, that raise something. */
+    private Stream<Element> raising(Element scope) {
+        return within(scope).flatMap(at -> {
+            boolean throwing = Bpmn.is(at, "endEvent") || Bpmn.is(at, "intermediateThrowEvent");
+            return throwing ? Stream.of(at).filter(Ways::isRaised) : content(at) == at ? raising(at) : Stream.empty();
+        });
+    }
+
+    private static boolean isRaised(Element event) {
+        return Bpmn.children(event).anyMatch(kind -> RAISED.contains(kind.getLocalName()));
+    }
+
+    private Stream<Element> within(Element scope) {
+        List<Element> all = Bpmn.children(scope).toList();
+        effort.spend(all.size());
+        return all.stream();
     }
 
     /** The scope that a step holds or calls; null if there is none among these files. */
@@ -155,7 +214,7 @@ final class Ways {
                 .orElse("");
     }
 
-    private static List<Element> starts(Element scope) {
-        return Bpmn.children(scope).filter(at -> Bpmn.is(at, "startEvent")).toList();
+    private List<Element> starts(Element scope) {
+        return within(scope).filter(at -> Bpmn.is(at, "startEvent")).toList();
     }
 }

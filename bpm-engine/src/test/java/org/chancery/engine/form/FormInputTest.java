@@ -100,8 +100,7 @@ class FormInputTest {
         }) {
             assertThat(other).isNotEqualTo(list);
             assertThatThrownBy(() -> FormSchema.parse(other))
-                    .hasMessageContaining("'holders' is public")
-                    .hasMessageContaining("'id' is personal");
+                    .hasMessage("form.personal-in-public 'id'");
         }
     }
 
@@ -243,17 +242,17 @@ class FormInputTest {
     @Test
     void whomAFieldIsAboutIsSaidPlainly() {
         assertThatThrownBy(() -> FormSchema.parse(persons("\"subject\":\"each\",\"privacy\":\"public\"", "")))
-                .hasMessageContaining("'holders' has a subject, but is public");
+                .hasMessage("form.subject-of-public 'holders'");
         assertThatThrownBy(() -> FormSchema.parse(persons("\"subject\":\"\"", "")))
-                .hasMessageContaining("subject of 'holders'");
+                .hasMessage("form.subject-name 'holders'");
         assertThatThrownBy(() -> FormSchema.parse(persons("", "\"subject\":\"each\"")))
-                .hasMessageContaining("it is no list");
+                .hasMessageContaining("form.subject-each");
         assertThatThrownBy(() -> FormSchema.parse(persons("", "\"subject\":\"holder\"")))
-                .hasMessageContaining("is the list's to say");
+                .hasMessage("form.subject-in-list 'holders'");
         String longKey = "h".repeat(57);
         assertThatThrownBy(() ->
                         FormSchema.parse(persons("\"subject\":\"each\"", "").replace("holders", longKey)))
-                .hasMessageContaining("too long for a list of persons");
+                .hasMessageContaining("form.list-key");
     }
 
     static Stream<Arguments> badInput() {
@@ -334,7 +333,7 @@ class FormInputTest {
     void whatMakesAFieldRequiredIsAChoiceOfItsForm(String condition) {
         assertThatThrownBy(() -> FormSchema.parse(decision(condition)))
                 .isInstanceOf(FormSchema.Malformed.class)
-                .hasMessageContaining("requiredIf of 'ground'");
+                .hasMessage("form.required-if 'ground'");
     }
 
     private static String decision(String condition) {

@@ -12,7 +12,6 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file that some page could not read is refused when it is deployed, not when the page is opened. */
 class BrokenFilesTest {
@@ -49,7 +48,7 @@ class BrokenFilesTest {
                 .containsExactly(tuple("model.text-characters", "summary"));
         assertThat(findings("f.form", "{\"id\":\"f\",\"components\":[{\"type\":\"text\",\"text\":\"\\ude00\"}]}"))
                 .extracting(Finding::code)
-                .containsExactly("form.malformed");
+                .containsExactly("form.half-character");
     }
 
     /** An XML parser heeds what a file says of its encoding; the diagram, the case's page and its proof do not. */
@@ -68,32 +67,29 @@ class BrokenFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "{",
-                "[]",
-                "\"f\"",
-                "null",
-                "{\"id\":\"f\"} x",
-                "{\"id\":\"f\"}{}",
-                "{\"components\":[]}",
-                "{\"id\":\"f\",\"components\":{}}",
-                "{\"id\":\"f\",\"components\":\"none\"}",
-                "{\"id\":\"f\",\"components\":[7]}",
-                "{\"id\":\"f\",\"components\":[{\"type\":\"group\",\"components\":{}}]}",
-                "{\"id\":\"f\",\"components\":[{\"type\":\"dynamiclist\",\"path\":\"l\",\"components\":5}]}",
-                "{\"id\":\"f\",\"components\":[{\"type\":\"number\",\"key\":\"n\",\"decimalDigits\":-1}]}",
-                "{\"id\":\"f\",\"components\":[{\"type\":\"number\",\"key\":\"n\",\"properties\":{\"check\":\"x\"}}]}",
-                "{\"id\":\"f\",\"components\":[{\"type\":\"textfield\",\"key\":\"n\",\"validate\":{\"pattern\":\"(\"}}]}",
-            })
-    void aFormThatCannotBeReadIsRefused(String form) {
-        List<Finding> findings = findings("f.form", form);
-        assertThat(findings)
+    @CsvSource(delimiter = '|', textBlock = """
+            malformed        | ''
+            malformed        | {
+            malformed        | []
+            malformed        | "f"
+            malformed        | null
+            malformed        | {"id":"f"} x
+            malformed        | {"id":"f"}{}
+            no-id            | {"components":[]}
+            components       | {"id":"f","components":{}}
+            components       | {"id":"f","components":"none"}
+            component-type   | {"id":"f","components":[7]}
+            components       | {"id":"f","components":[{"type":"group","components":{}}]}
+            components       | {"id":"f","components":[{"type":"dynamiclist","path":"l","components":5}]}
+            bound            | {"id":"f","components":[{"type":"number","key":"n","decimalDigits":-1}]}
+            check-of-no-text | {"id":"f","components":[{"type":"number","key":"n","properties":{"check":"x"}}]}
+            pattern          | {"id":"f","components":[{"type":"textfield","key":"n","validate":{"pattern":"("}}]}
+            """)
+    void aFormThatCannotBeReadIsRefusedWithItsReason(String reason, String form) {
+        assertThat(findings("f.form", form))
                 .as(form)
                 .extracting(Finding::resource, Finding::code)
-                .containsExactly(tuple("f.form", "form.malformed"));
-        assertThat(findings.getFirst().details().get("reason").toString()).isNotBlank();
+                .containsExactly(tuple("f.form", "form." + reason));
     }
 
     @Test

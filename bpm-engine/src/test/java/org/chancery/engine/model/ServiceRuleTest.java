@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Cases.Status;
 import org.chancery.engine.ServiceBundle;
@@ -99,6 +101,38 @@ class ServiceRuleTest {
     }
 
     @Test
+    void aRefusalBecauseADepartmentDidNotAnswerIsByAMachine() {
+        String beside = "<boundaryEvent id='off' attachedToRef='clerk'><%sEventDefinition/></boundaryEvent>";
+        assertThat(faults(beside.formatted("timer"), "start clock clerk grant end", "off refuse otherEnd"))
+                .containsExactly("refuse service.refused-by-machine");
+        assertThat(faults(beside.formatted("error"), "start clock clerk grant end", "off refuse otherEnd"))
+                .as("the clerk raises it")
+                .isEmpty();
+    }
+
+    @Test
+    void aTableThatRefusesByAnErrorOutOfASubprocessIsAMachineToo() {
+        String within = """
+                <subProcess id='sub'><startEvent id='in'/><businessRuleTask id='rule'/><exclusiveGateway id='fit'/>
+                <endEvent id='out'/><endEvent id='unfit'><errorEventDefinition/></endEvent>%s</subProcess>
+                <boundaryEvent id='caught' attachedToRef='sub'><errorEventDefinition/></boundaryEvent>"""
+                .formatted(flows("in rule fit out", "fit unfit"));
+        assertThat(faults(within, "start clock clerk sub grant end", "caught refuse otherEnd"))
+                .containsExactly("refuse service.refused-by-machine");
+        assertThat(faults(within, "start clock clerk sub grant end", "caught review refuse otherEnd"))
+                .isEmpty();
+    }
+
+    @Test
+    void aLongServiceIsFollowedButNotOneWithMillionsOfWays() {
+        assertThat(faults(many(3_000, "<task id='t#'/>"), "start clock" + many(3_000, " t#") + " end"))
+                .containsExactly("end service.no-status");
+        String tangle = "<subProcess id='sub'>" + many(1_500, "<endEvent id='e#'/>") + "</subProcess>"
+                + many(1_500, "<sequenceFlow id='f#' sourceRef='sub' targetRef='end'/>");
+        assertThat(faults(tangle, "start clock grant sub")).containsExactly("p service.too-intricate");
+    }
+
+    @Test
     void eachCaseCanBeRatedAndABadRatingReachesSomebody() {
         assertThat(faults("", "start clock grant clerk review clerk")).containsExactly("p service.never-rated");
         assertThat(found(new ServiceRule(List.of()), STEPS + flows("start clock grant end"), false))
@@ -137,6 +171,12 @@ class ServiceRuleTest {
         return rule.check(files)
                 .map(finding -> finding.element() + " " + finding.code())
                 .toList();
+    }
+
+    private static String many(int times, String numbered) {
+        return IntStream.range(0, times)
+                .mapToObj(number -> numbered.replace("#", String.valueOf(number)))
+                .collect(Collectors.joining());
     }
 
     private static String flows(String... ways) {

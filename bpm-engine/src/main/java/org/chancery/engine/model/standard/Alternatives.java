@@ -2,12 +2,18 @@ package org.chancery.engine.model.standard;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Whether conditions evidently leave no case out, so that nobody need be asked for a default. */
-final class Alternatives {
+public final class Alternatives {
+
+    /** Conditions that do nothing but compare one variable with these texts. */
+    public record Among(String variable, Set<String> texts) {}
 
     private static final int LONGEST = 1_000;
     private static final int MOST = 50;
@@ -15,18 +21,37 @@ final class Alternatives {
     private static final Pattern WRAPPED = Pattern.compile("[$#]\\{(.*)}");
     private static final Pattern NAMED_VALUE = Pattern.compile(NAME + " ?(?:==? ?(?:true|false|[\"'][^\"']*+[\"'])|in ?\\([^()]*+\\))");
     private static final Pattern THRESHOLD = Pattern.compile(NAME + " ?(<=|>=|<|>|==?) ?(-?\\d{1,18}(?:\\.\\d{1,9})?)");
+    private static final Pattern TEXT = Pattern.compile("(?:\"[^\"\\\\]*+\"|'[^'\\\\]*+')");
+    private static final Pattern TEXTS =
+            Pattern.compile(NAME + " ?(==? ?%1$s|in ?\\( ?%1$s(?: ?, ?%1$s)*+ ?\\))".formatted(TEXT));
     private static final BigDecimal A_LITTLE = new BigDecimal("1e-12");
 
     private Alternatives() {}
 
     static boolean areComplete(List<String> conditions) {
-        if (conditions.size() > MOST || conditions.stream().anyMatch(text -> text.length() > LONGEST)) {
+        if (areTooMuch(conditions)) {
             return false;
         }
         List<String> plain = conditions.stream().map(Alternatives::plain).toList();
         return plain.stream().anyMatch(one -> denials(one).anyMatch(plain::contains))
-                || !ofOneName(plain, NAMED_VALUE).isEmpty() // a choice among the values of a form or a table
+                || !ofOneName(plain, NAMED_VALUE).isEmpty() // ChoiceRule asks the form or table for more
                 || coverAllNumbers(ofOneName(plain, THRESHOLD));
+    }
+
+    /** Empty if any of the conditions asks something else. */
+    public static Optional<Among> among(List<String> conditions) {
+        List<Matcher> read = areTooMuch(conditions)
+                ? List.of()
+                : ofOneName(conditions.stream().map(Alternatives::plain).toList(), TEXTS);
+        Set<String> texts = read.stream()
+                .flatMap(one -> TEXT.matcher(one.group(2)).results())
+                .map(quoted -> quoted.group().substring(1, quoted.group().length() - 1))
+                .collect(Collectors.toSet());
+        return read.stream().findFirst().map(first -> new Among(first.group(1), texts));
+    }
+
+    private static boolean areTooMuch(List<String> conditions) {
+        return conditions.size() > MOST || conditions.stream().anyMatch(text -> text.length() > LONGEST);
     }
 
     private static String plain(String condition) {
