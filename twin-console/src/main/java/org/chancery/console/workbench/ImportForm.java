@@ -9,6 +9,7 @@ import org.chancery.console.access.SignedIn;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Drafts;
 import org.chancery.engine.Edition;
+import org.chancery.engine.EngineException;
 
 /** Begins a draft with files from elsewhere. Those of a service in force are laid over its own. */
 class ImportForm extends WayToBegin {
@@ -46,7 +47,12 @@ class ImportForm extends WayToBegin {
             return drafts.create(actor, service, title, files);
         }
         String id = drafts.begin(actor, base.get(), title);
-        drafts.save(actor, new Edition.Drafted(id, 1), files, Set.of());
+        try {
+            drafts.save(actor, new Edition.Drafted(id, 1), files, Set.of());
+        } catch (EngineException.NotPermitted refused) {
+            drafts.discard(actor, id); // else each try would leave an import that holds none of the files
+            throw refused;
+        }
         return id;
     }
 }
