@@ -1,7 +1,8 @@
-package org.chancery.console.models;
+package org.chancery.console.workbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.chancery.engine.Drafts;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.server.Command;
 import com.vaadin.flow.server.streams.UploadEvent;
@@ -23,14 +24,14 @@ class ModelUploadTest {
 
     @Test
     void aFileOfTheLargestSizeIsTaken() throws IOException {
-        upload.handleUploadRequest(new Event(ModelUpload.MAX_BYTES));
-        assertThat(taken).containsExactly(ModelUpload.MAX_BYTES);
+        upload.handleUploadRequest(new Event(Drafts.MOST_BYTES));
+        assertThat(taken).containsExactly(Drafts.MOST_BYTES);
         assertThat(refused).isEmpty();
     }
 
     @Test
     void aLargerOneIsRefusedWhateverLengthItAnnounces() throws IOException {
-        Event event = new Event(ModelUpload.MAX_BYTES + 1);
+        Event event = new Event(Drafts.MOST_BYTES + 1);
         upload.handleUploadRequest(event);
         assertThat(taken).isEmpty();
         assertThat(refused).hasSize(1);
