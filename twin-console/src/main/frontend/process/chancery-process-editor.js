@@ -1,6 +1,5 @@
 /** After the last change of several; longer than the properties panel holds back what is typed. */
 const QUIET_MILLIS = 1200;
-const PANEL_MILLIS = 700;
 
 /**
  * Edits a BPMN file, and tells the server what was changed. The libraries are fetched when the first file is shown, so the
@@ -10,14 +9,14 @@ class ChanceryProcessEditor extends HTMLElement {
   /** What the server asks for is done in its order. */
   #queue = Promise.resolve();
   #timer;
-  #typedAt = -Infinity;
+  #typedIn;
   #changes = 0;
   #sent;
 
   constructor() {
     super();
-    this.addEventListener('input', () => {
-      this.#typedAt = performance.now();
+    this.addEventListener('input', ({ target }) => {
+      this.#typedIn = target;
       this.#changed();
     });
   }
@@ -54,8 +53,11 @@ class ChanceryProcessEditor extends HTMLElement {
 
   async flush() {
     this.board?.endTyping();
-    const held = this.#typedAt + PANEL_MILLIS - performance.now();
-    if (held > 0) await new Promise((resolve) => setTimeout(resolve, held));
+    // A field of the panel holds back what is typed for a while, or until it is left.
+    if (this.hasAttribute('data-unsent') && this.#typedIn === document.activeElement) {
+      ['blur', 'focusout'].forEach((left) => this.#typedIn.dispatchEvent(new FocusEvent(left)));
+    }
+    this.#typedIn = undefined;
     await this.#next(() => this.#send());
   }
 
