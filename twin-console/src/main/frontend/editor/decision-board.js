@@ -13,8 +13,8 @@ import fontCss from 'dmn-js/dist/assets/dmn-font/css/dmn-embedded.css?inline';
 import { addStyle, COLOURS, make } from '../process/page.js';
 import { afterDrawing, button, showMarks, translator } from './parts.js';
 
-// The font is there twice: as data, and as files for browsers of the past.
-const font = fontCss.replace(/@font-face\s*{[^}]*\.eot[^}]*}/, '');
+// The font is there twice: as data, and as files for browsers of the past. Vaadin hands over no string.
+const font = String(fontCss).replace(/@font-face\s*{[^}]*\.eot[^}]*}/, '');
 addStyle(diagramCss, sharedCss, drdCss, tableCss, controlsCss, literalCss, boxedCss, boxedControlsCss, font);
 
 /** Not `date`: of that the engine makes a date with a time, which no date that the editor writes would match. */
