@@ -1,6 +1,10 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.chancery.engine.Legislature.AT_ONCE;
+import static org.chancery.engine.Legislature.COLLEAGUE;
+import static org.chancery.engine.Legislature.GROUND;
 import static org.chancery.engine.Legislature.keeping;
 import static org.chancery.engine.casework.Workbench.ANALYST;
 import static org.chancery.engine.casework.Workbench.AUDITOR;
@@ -15,10 +19,13 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Enactments.Attempt;
+import org.chancery.engine.Enactments.Rule;
 import org.chancery.engine.Enactments.State;
+import org.chancery.engine.Enactments.Terms;
 import org.chancery.engine.Enactments.Way;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,5 +108,48 @@ class EnactmentRestartTest {
         assertThat(law.course(law.file("65")).version()).isEqualTo(1);
         assertThat(law.told("enactment-in-force", id)).isEmpty();
         assertThat(law.newest(draft).state()).isEqualTo(State.FAILED);
+    }
+
+    @Test
+    void aMigrationThatWasWrittenIntoTheDatabaseIsNotOrdered() throws Exception {
+        start(FIRST);
+        String open = law.file("65");
+        String forged = law.enact(law.draft(), AT_ONCE);
+        try (Connection beside = TrialDatabase.connect(config.database());
+                Statement statement = beside.createStatement()) {
+            statement.execute("update CH_ENACTMENT set MIGRATE_AT_ = 1");
+        }
+        String later = law.enact(law.draft(), new Terms(GROUND, Optional.empty(), Rule.MIGRATE, Optional.empty(), Map.of()));
+
+        ledger.nextTerm(); // a new leader goes its round at once
+        LicenceNode.until("a round has seen both", () -> !law.told("enactment-rule-applied", later).isEmpty());
+        LicenceNode.await(law.engine(), Availability.OPEN);
+
+        assertThat(law.enactments().progress(AUDITOR, forged).total()).isZero();
+        assertThat(law.course(open).version()).isEqualTo(1);
+    }
+
+    @Test
+    void anApprovalWithoutAQuorumLeavesNoTraceOfItsDeployment() throws InterruptedException {
+        start(FIRST);
+        String draft = law.draft("\"review\"", "\"examine\"");
+        String id = law.propose(draft, AT_ONCE);
+        String model = ModelFiles.hash(law.drafts().files(ANALYST, law.last(draft)).texts().get("permit.bpmn"));
+
+        ledger.beforeCommit(entry -> {
+            throw new LedgerException.NoQuorum("none");
+        });
+        assertThatThrownBy(() -> law.enactments().approve(COLLEAGUE, id)).isInstanceOf(EngineException.NoQuorum.class);
+        ledger.beforeCommit(entry -> {});
+        LicenceNode.await(law.engine(), Availability.OPEN);
+
+        assertThat(law.newest(draft).state()).isEqualTo(State.PROPOSED);
+        assertThat(law.engine().models().publicByHash(model)).isEmpty();
+        assertThat(law.course(law.file("65")).tokens()).containsExactly("review");
+        law.enactments().approve(COLLEAGUE, id);
+        assertThat(law.version()).isEqualTo(2);
+        assertThat(law.engine().models().publicByHash(model)).isPresent();
+        assertThat(law.course(law.file("65")).tokens()).containsExactly("examine");
+        LicenceNode.agrees(law.engine());
     }
 }

@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.Legislature.AT_ONCE;
 import static org.chancery.engine.Legislature.COLLEAGUE;
@@ -47,6 +48,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two persons put a draft in force; each test has a service of its own, on a node with two shards and a clock that stands. */
 class EnactmentsTest {
@@ -301,6 +304,40 @@ class EnactmentsTest {
         Map<String, String> other = Map.of("other.bpmn", Legislature.files("permit").texts().get("permit.bpmn"));
         law.drafts().save(ANALYST, law.last(taking), other, Set.of());
         refuses("enactment.foreign", () -> law.propose(taking, AT_ONCE));
+    }
+
+    /** Operaton reads attributes as the schema has them: without the spaces around. */
+    @ParameterizedTest
+    @ValueSource(strings = {"isExecutable=\"", "<process id=\""})
+    void aSpaceSmugglesNoProcessOfAnotherServiceIn(String attribute) {
+        Legislature other = new Legislature(engine, law.service() + "other").founded();
+        String diagram = Legislature.files(other.service()).texts().get("permit.bpmn");
+        String draft = law.draft();
+        law.drafts()
+                .save(ANALYST, law.last(draft), Map.of("x.bpmn", diagram.replace(attribute, attribute + " ")), Set.of());
+
+        Throwable refusal = catchThrowable(() -> law.enact(draft, AT_ONCE));
+
+        assertThat(other.version()).isEqualTo(1);
+        assertThat(refusal).hasMessageMatching("enactment.(foreign|errors).*");
+    }
+
+    @Test
+    void aNewServiceAndANewFormTakeTheFirstFilingOfTheirDay() {
+        Legislature fresh = new Legislature(engine, law.service() + "fresh");
+        Map<String, String> files = Legislature.files(fresh.service()).texts();
+        fresh.enact(law.drafts().create(ANALYST, fresh.service(), "New", files), keeping(Optional.of(monday)));
+        String draft = law.draft();
+        String form = files.get("apply.form").replace("[", "[{\"type\":\"textfield\",\"key\":\"note\"},");
+        law.drafts().save(ANALYST, law.last(draft), Map.of("apply.form", form), Set.of());
+        law.enact(draft, keeping(Optional.of(monday.plusDays(1))));
+
+        setClock(start(monday));
+        String first = Moving.file(engine.shards().engine(Shards.MAIN), FOUNDER, fresh.service(), Map.of("district", WEST));
+        assertThat(fresh.course(first).version()).isEqualTo(1);
+        setClock(start(monday.plusDays(1)));
+        String number = Moving.file(engine, FOUNDER, law.service(), Map.of("district", WEST, "note", "New"));
+        assertThat(law.course(number).version()).isEqualTo(2);
     }
 
     @Test

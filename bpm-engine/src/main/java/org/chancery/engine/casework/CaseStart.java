@@ -89,8 +89,10 @@ final class CaseStart {
             for (int attempt = 1; ; attempt++) {
                 try {
                     return startUnderNewest(actor, service, entered, once);
-                } catch (NotPermitted refusal) {
-                    if (!refusal.code().equals(OVERTAKEN) || attempt == ATTEMPTS) {
+                } catch (NotPermitted | EngineException.NotFound | EngineException.InvalidInput refusal) {
+                    // only now, so that a filing on any other day pays nothing for it
+                    boolean otherLaw = commencement.settle() || refusal.code().equals(OVERTAKEN);
+                    if (!otherLaw || attempt == ATTEMPTS) {
                         throw refusal;
                     }
                 }
@@ -99,7 +101,6 @@ final class CaseStart {
     }
 
     private String startUnderNewest(Actor actor, String service, Map<String, Object> entered, OnceOnly once) {
-        commencement.settle();
         shard.adoptModels();
         ProcessDefinition definition = models.latest(service);
         ServiceStops.requireOpen(shard, transactions, service);

@@ -2,6 +2,7 @@ package org.chancery.engine.enactment;
 
 import java.sql.Connection;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Enactments.Enactment;
@@ -33,9 +34,18 @@ public record CasesInFlight(OwnShard shard, Ledger ledger, Transactions transact
             if (transactions
                     .run(connection -> new RegisterTables(connection).find(ORDERED, id))
                     .isEmpty()) {
-                order(main(table -> table.get(id)).enactment(), main(table -> table.approver(id)));
+                main(table -> approved(table, id))
+                        .ifPresent(enacted -> order(enacted, main(table -> table.approver(id))));
             }
         }
+    }
+
+    /** Empty if only a row says so, which the audit names: the records would bear the names of two persons. */
+    private static Optional<Enactment> approved(EnactmentTable table, String id) {
+        EnactmentTable.Kept kept = table.get(id);
+        return kept.migration()
+                .filter(moment -> Told.isApproved(table.ledger(), kept.enactment(), moment))
+                .map(moment -> kept.enactment());
     }
 
     private void order(Enactment enacted, Actor approver) {

@@ -89,17 +89,18 @@ public final class Commencement {
     }
 
     /**
-     * Before a filing reads which version is in force; not within a transaction.
+     * For a filing that was refused, perhaps by law that should be in force no more; not within a transaction.
      *
+     * @return whether anything was due
      * @throws EngineException.NotCurrent if the main shard's leader has not deployed in time what is due
      */
-    public void settle() {
+    public boolean settle() {
         if (due().isEmpty()) {
-            return;
+            return false;
         }
         if (shard.isMain()) {
             Beforehand.run(this::round);
-            return;
+            return true;
         }
         for (long waited = 0; !due().isEmpty(); waited += AGAIN.toNanos()) {
             if (waited > PATIENCE.toNanos()) {
@@ -107,15 +108,12 @@ public final class Commencement {
             }
             LockSupport.parkNanos(AGAIN.toNanos());
         }
+        return true;
     }
 
     /** At the end of a filing's transaction: whether no other version has taken the place of this one, or should have. */
     public boolean stillHolds(Connection filing, Edition.Deployed version) {
-        Function<Connection, Boolean> question =
-                main -> EnactmentTable.due(main, clock.instant()).isEmpty()
-                        && Lineage.newest(main, version.service())
-                                .filter(newest -> newest.version() > version.version())
-                                .isEmpty();
+        Function<Connection, Boolean> question = main -> EnactmentTable.holds(main, version, clock.instant());
         return shard.isMain() ? question.apply(filing) : shard.copies().main().read(question);
     }
 

@@ -72,6 +72,20 @@ record EnactmentTable(Connection connection, Ledger ledger) {
                 now);
     }
 
+    /** Whether none is due, and this version is the newest. One statement, since each filing asks it. */
+    static boolean holds(Connection connection, Edition.Deployed version, Instant now) {
+        return Sql.ask(
+                        connection,
+                        "select 1 from CH_ENACTMENT where STATE_ = ? and DUE_AT_ <= ?"
+                                + " union all select 1 from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ > ?",
+                        row -> true,
+                        State.APPROVED,
+                        now,
+                        version.service(),
+                        version.version())
+                .isEmpty();
+    }
+
     /** Ids of those whose cases are to be migrated by now, or were. */
     static List<String> migrating(Connection connection, Instant now) {
         return Sql.ask(

@@ -76,12 +76,26 @@ final class Told {
 
     /** Whether the ledger itself, and not only a row, says that these files were approved for this moment. */
     static boolean isApproved(Ledger ledger, Enactment enactment, ModelFiles files, Instant due) {
-        return enactment.step(State.APPROVED).flatMap(Step::leaf).stream()
-                .flatMap(leaf -> record(ledger, leaf).path("transitions").valueStream())
-                .anyMatch(told -> told.path("type").asText().equals(Act.type(State.APPROVED))
-                        && told.path("enactment").asText().equals(enactment.id())
-                        && told.path("files").asText().equals(files.hash())
+        return of(ledger, enactment, State.APPROVED)
+                .anyMatch(told -> told.path("files").asText().equals(files.hash())
                         && told.path("effective").asText().equals(due.toString()));
+    }
+
+    /** The same of a migration at this moment, by the enactment's mapping. */
+    static boolean isApproved(Ledger ledger, Enactment enactment, Instant migration) {
+        JsonNode renamed = JSON.valueToTree(enactment.terms().renamed());
+        return of(ledger, enactment, State.APPROVED)
+                        .anyMatch(told -> told.path("migration").asText().equals(migration.toString()))
+                && of(ledger, enactment, State.PROPOSED)
+                        .map(told -> told.path("renamed"))
+                        .anyMatch(told -> told.isEmpty() ? renamed.isEmpty() : told.equals(renamed));
+    }
+
+    private static Stream<JsonNode> of(Ledger ledger, Enactment enactment, State state) {
+        return enactment.step(state).flatMap(Step::leaf).stream()
+                .flatMap(leaf -> record(ledger, leaf).path("transitions").valueStream())
+                .filter(told -> told.path("type").asText().equals(Act.type(state))
+                        && told.path("enactment").asText().equals(enactment.id()));
     }
 
     private static JsonNode record(Ledger ledger, long leaf) {

@@ -14,6 +14,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Edition;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.model.standard.Lint;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.history.UserOperationLogEntry;
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
@@ -66,21 +67,21 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
                 .findFirst();
     }
 
-    /** Keys of the processes that would be deployed, of the files that can be read. */
+    /** Keys of the processes that would be deployed, of the files that can be read; as Operaton reads them. */
     public static List<String> processes(ModelFiles files) {
         return readable(files, ".bpmn").flatMap(Lineage::processes).toList();
     }
 
     static Stream<String> processes(ModelFile file) {
         return Bpmn.children(file.root())
-                .filter(at -> Bpmn.is(at, "process") && "true".equals(at.getAttribute("isExecutable")))
-                .map(at -> at.getAttribute("id"));
+                .filter(at -> Bpmn.is(at, "process") && Lint.isExecutable(at))
+                .map(at -> at.getAttribute("id").strip());
     }
 
     private static Stream<String> decisions(ModelFile file) {
         return Bpmn.children(file.root())
                 .filter(at -> "decision".equals(at.getLocalName()))
-                .map(at -> at.getAttribute("id"));
+                .map(at -> at.getAttribute("id").strip());
     }
 
     static Stream<ModelFile> readable(ModelFiles files, String suffix) {
