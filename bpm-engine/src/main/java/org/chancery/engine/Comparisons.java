@@ -21,7 +21,7 @@ public interface Comparisons {
         /** Cases that stand there could not be migrated as they are, or would never go on; or nobody can tell. */
         BREAKS_RUNNING_CASES,
         CHANGES_OUTCOMES,
-        /** Names, words, the drawing, scenarios: no case takes another course. */
+        /** Names, the drawing, scenarios: no case takes another course. Never the words of a form. */
         COSMETIC
     }
 

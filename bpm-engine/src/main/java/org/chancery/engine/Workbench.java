@@ -51,7 +51,8 @@ public record Workbench(
                 verdict.errors().size(),
                 verdict.warnings().size(),
                 comparisons.between(actor, base, files).stream()
-                        .collect(Collectors.groupingBy(Comparisons.Change::severity, Collectors.counting())),
+                        .collect(Collectors.groupingBy(
+                                Comparisons.Change::severity, Collectors.summingLong(Comparisons.Change::count))),
                 played.stream()
                         .collect(Collectors.toMap(Scenarios.Result::file, Scenarios.Result::passed, Boolean::logicalAnd)),
                 backtests.finished(actor, files));

@@ -63,6 +63,8 @@ class DraftsIT {
             Patiently.until(colleague, button(colleague, "接管编辑")::click, colleague.getByText("您正在编辑"));
             assertThat(button(page, "Take over")).isVisible();
             assertThat(button(page, "Restore")).hasCount(0);
+            String manual = page.locator(".documentation-links a").first().getAttribute("href");
+            assertThat(page.request().get(manual).text()).contains(begun.hash());
             colleague.getByText("废弃本草稿").click();
             Patiently.until(colleague, button(colleague, "确认废弃")::click, colleague.getByText("草稿已废弃"));
 

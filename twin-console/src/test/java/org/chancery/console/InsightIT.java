@@ -101,9 +101,7 @@ class InsightIT {
             assertThat(Files.readString(file.path()))
                     .contains("Bank account booking", "REFUSED")
                     .doesNotContain("乌鲁木齐", FiledCase.actor(office, "registrar").personId());
-            if (PublishedSchemas.given().isPresent()) {
-                PublishedSchemas.given().get().check(format, Files.readAllBytes(file.path()));
-            }
+            PublishedSchemas.check(format, Files.readAllBytes(file.path()));
         }
         String log = page.locator("a[download]").first().getAttribute("href");
         assertThat(office.person("tax").request().get(log).status()).isEqualTo(403);

@@ -23,7 +23,14 @@ record DecisionChanges(XmlParts before, XmlParts after, Telling telling) {
                 .by(part -> part.id.isEmpty() ? List.of(part.kind, part.facts()) : List.of(part.kind, part.id))
                 .by(part -> part.has("@name") ? List.of(part.kind, part.get("@name")) : "");
         pairs.removed().forEach(was -> about(was).tell("removed", cosmeticIf(isANote(was))));
-        pairs.added().forEach(is -> about(is).withParticulars(is.facts()).tell("added", cosmeticIf(isANote(is))));
+        for (Part is : pairs.added()) {
+            about(is).withParticulars(is.facts()).tell("added", cosmeticIf(isANote(is)));
+            new TableChanges(
+                            new TableChanges.Table(is, List.of()),
+                            new TableChanges.Table(is, later.getOrDefault(is, List.of())),
+                            telling)
+                    .tell();
+        }
         Set<String> alike = new HashSet<>();
         pairs.each((was, is) -> {
             About element = about(is).formerly(was.id);

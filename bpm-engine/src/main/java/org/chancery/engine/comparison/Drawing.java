@@ -22,7 +22,7 @@ final class Drawing {
         return NAMESPACE.matcher(String.valueOf(element.getNamespaceURI())).matches()
                 && Spelling.all(element)
                         .noneMatch(inner -> Spelling.isStandard(inner)
-                                || Spelling.tag(inner).startsWith("camunda:"));
+                                || Spelling.tag(inner).matches("(camunda|operaton):.*"));
     }
 
     void add(Element diagram) {

@@ -9,11 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.chancery.engine.Comparisons.Change;
 import org.chancery.engine.Comparisons.Severity;
 import org.chancery.engine.ModelFiles;
@@ -32,12 +35,22 @@ public final class FileChanges {
     private final Names names;
     private final Map<Severity, List<Change>> told = new EnumMap<>(Severity.class);
     private final Map<Severity, Integer> untold = new EnumMap<>(Severity.class);
+    private final Set<String> asked;
     private Map<String, Part> formUsers;
 
     private FileChanges(ModelFiles before, ModelFiles after) {
         this.before = before;
         this.after = after;
         this.names = new Names(before, after);
+        this.asked = textKeys(before);
+        asked.retainAll(textKeys(after));
+    }
+
+    private static Set<String> textKeys(ModelFiles files) {
+        return files.ending(".form").values().stream()
+                .flatMap(text -> FormParts.of(text).stream())
+                .flatMap(FormParts::textKeys)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** The gravest first; those of one severity file by file. */
@@ -54,6 +67,10 @@ public final class FileChanges {
         }
         added(files.added());
         files.each(this::compare);
+        // last, so that what is new does not crowd out what was changed
+        for (String kind : List.of(".bpmn", ".dmn", ".form", ".properties")) {
+            files.added().stream().filter(name -> name.endsWith(kind)).forEach(this::content);
+        }
         List<Change> all = new ArrayList<>();
         told.forEach((severity, changes) -> {
             all.addAll(changes);
@@ -74,6 +91,21 @@ public final class FileChanges {
         if (together) {
             telling("", "").ofFile().with("count", scenarios).tell("scenarios", Telling.COSMETIC);
         }
+    }
+
+    /** Of a new file, by comparing it with one that says nothing. */
+    private void content(String file) {
+        String text = after.texts().get(file);
+        String nothing = switch (suffix(file)) {
+            case ".form" -> "{}";
+            case ".properties" -> "";
+            default -> xml(text).map(FileChanges::emptied).orElse("");
+        };
+        compare(telling(file, file), nothing, text);
+    }
+
+    private static String emptied(Element root) {
+        return "<definitions xmlns=\"%s\"/>".formatted(Spelling.escaped(String.valueOf(root.getNamespaceURI())));
     }
 
     private static Severity ofAWhole(String file) {
@@ -101,28 +133,40 @@ public final class FileChanges {
         if (!earlier.equals(later)) { // texts are found by the name of their file
             telling.ofFile().tell("file-renamed", cosmeticIf(!later.endsWith(".properties")));
         }
-        if (before.texts().get(earlier).equals(after.texts().get(later))) {
-            return;
+        if (!before.texts().get(earlier).equals(after.texts().get(later))) {
+            compare(telling, before.texts().get(earlier), after.texts().get(later));
         }
-        switch (suffix(later)) {
+    }
+
+    private void compare(Telling telling, String earlier, String later) {
+        Texts texts = new Texts(telling, earlier, later);
+        switch (suffix(telling.file())) {
             case ".bpmn" ->
-                read(telling, text -> xml(text).map(ProcessParts::new), (was, is) -> new ProcessChanges(was, is, telling).tell());
+                texts.read(
+                        text -> xml(text).map(ProcessParts::new),
+                        (was, is) -> new ProcessChanges(was, is, telling).tell());
             case ".dmn" ->
-                read(telling, text -> xml(text).map(XmlParts::new), (was, is) -> new DecisionChanges(was, is, telling).tell());
-            case ".form" -> read(telling, FormParts::of, (was, is) -> new FormChanges(was, is, name(is), telling).tell());
-            case ".properties" -> read(telling, Names::read, new TextChanges(telling)::texts);
-            case ModelFiles.SCENARIO -> read(telling, Optional::of, new TextChanges(telling)::scenario);
+                texts.read(
+                        text -> xml(text).map(XmlParts::new),
+                        (was, is) -> new DecisionChanges(was, is, telling).tell());
+            case ".form" -> texts.read(FormParts::of, (was, is) -> new FormChanges(was, is, name(is), telling).tell());
+            case ".properties" -> texts.read(Names::read, new TextChanges(telling, asked)::texts);
+            case ModelFiles.SCENARIO -> new TextChanges(telling, asked).scenario(earlier, later);
             default -> telling.ofFile().tell("file", OUTCOMES);
         }
     }
 
-    private <T> void read(Telling telling, Function<String, Optional<T>> reader, BiConsumer<T, T> comparison) {
-        Optional<T> was = reader.apply(before.texts().get(telling.earlierFile()));
-        Optional<T> is = reader.apply(after.texts().get(telling.file()));
-        if (was.isPresent() && is.isPresent()) {
-            comparison.accept(was.get(), is.get());
-        } else {
-            telling.ofFile().tell(is.isEmpty() ? "unreadable" : "was-unreadable", BREAKS);
+    /** One file in both editions. */
+    private record Texts(Telling telling, String earlier, String later) {
+
+        <T> void read(Function<String, Optional<T>> reader, BiConsumer<T, T> comparison) {
+            Optional<T> was = reader.apply(earlier);
+            Optional<T> is = reader.apply(later);
+            if (was.isPresent() && is.isPresent()) {
+                comparison.accept(was.get(), is.get());
+            } else {
+                telling.ofFile().tell(is.isEmpty() ? "unreadable" : "was-unreadable", BREAKS);
+            }
         }
     }
 

@@ -17,7 +17,7 @@ import org.chancery.engine.comparison.Telling.About;
  */
 record FormChanges(FormParts before, FormParts after, Name form, Telling telling) {
 
-    private static final Set<String> ONLY_SHOWN = Set.of("group", "text", "spacer", "separator");
+    private static final Set<String> ONLY_SHOWN = Set.of("group", "spacer", "separator");
 
     void tell() {
         Pairs<Part> pairs = new Pairs<>(before.parts, after.parts)
@@ -40,19 +40,13 @@ record FormChanges(FormParts before, FormParts after, Name form, Telling telling
                 field.tell("field-moved", COSMETIC);
             }
             if (!was.id.equals(is.id) && !was.id.isEmpty() && !is.kind.equals("field")) {
-                field.withValues(was.id, is.id).tell("id", COSMETIC);
+                field.withValues(was.id, is.id).tell("id", cosmeticIf(onlyShows(is))); // its texts go by it
             }
-            options(field, was.take("options"), is.take("options"));
+            options(field, was.take("/options"), is.take("/options"));
             was.differencesTo(is).stream()
                     .filter(one -> !(rearranged && one.either().term().equals("beside")))
-                    .filter(one -> !cameWithItsOption(one, was, is))
                     .forEach(field::tell);
         });
-    }
-
-    private static boolean cameWithItsOption(Fact.Difference label, Part was, Part is) {
-        String option = "option \"" + label.either().which() + '"';
-        return label.either().term().equals("option-label") && label.cosmetic() && was.has(option) != is.has(option);
     }
 
     private static void options(About field, List<Fact> earlier, List<Fact> later) {

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.chancery.engine.ModelXml;
 
 /** A form-js schema as {@link Part}s: the form first, then its components. Each value in it is a fact of one. */
@@ -32,16 +34,10 @@ final class FormParts {
     private static final Set<String> NESTED = Set.of("validate", "properties", "conditional", "layout", "appearance");
     private static final Set<String> DEFAULTS = Set.of(
             "validate.required=false", "readonly=false", "disabled=false", "layout.columns=null", "description=\"\"");
-    private static final Set<String> LOOKS = Set.of(
-            "label",
-            "dateLabel",
-            "timeLabel",
-            "description",
-            "text",
-            "showOutline",
-            "height",
-            "verticalAlignment",
-            "layout.columns");
+    /** No words are among them: people answer by a form's words, and nobody can tell which of these matter. */
+    private static final Set<String> LOOKS = Set.of("showOutline", "height", "verticalAlignment", "layout.columns");
+
+    private static final Pattern WORD = Pattern.compile("\\w+");
 
     final List<Part> parts = new ArrayList<>();
 
@@ -63,6 +59,16 @@ final class FormParts {
 
     String id() {
         return parts.getFirst().get("id");
+    }
+
+    /** The keys under which a service's texts may stand in for this form's own words. */
+    Stream<String> textKeys() {
+        return parts.stream()
+                .flatMap(part -> Stream.concat(
+                        Stream.of("field.", "help.", "text.").map(kind -> kind + part.id),
+                        part.facts().stream()
+                                .filter(fact -> fact.term().equals("option"))
+                                .map(option -> "option." + part.id + "." + option.which())));
     }
 
     private void read(JsonNode component, Part part) {
@@ -95,7 +101,7 @@ final class FormParts {
             part.take("layout/layout.row");
             String own = component.path("layout").path("row").asText("");
             if (!own.isEmpty() && own.equals(row)) {
-                part.add("beside", Fact.of("beside", "", true));
+                part.add("/beside", Fact.of("beside", "", true));
             }
             row = own;
         }
@@ -105,14 +111,12 @@ final class FormParts {
         for (JsonNode option : list) {
             String value = shown(option.path("value"));
             String place = exact(option.path("value"));
-            field.add("options", Fact.of("options", value, true));
+            field.add("/options", Fact.of("options", value, true));
             field.add("option " + place, new Fact("option", value, "", "", false));
             option.properties().stream().filter(member -> !member.getKey().equals("value")).forEach(member -> {
-                boolean label = member.getKey().equals("label");
+                String term = member.getKey().equals("label") ? "option-label" : member.getKey();
                 JsonNode text = member.getValue();
-                field.add(
-                        "option " + place + member.getKey(),
-                        new Fact(label ? "option-label" : member.getKey(), value, exact(text), shown(text), label && isPlain(text)));
+                field.add("option " + place + " " + member.getKey(), new Fact(term, value, exact(text), shown(text), false));
             });
         }
     }
@@ -120,7 +124,9 @@ final class FormParts {
     private static void note(Part part, String path, String term, JsonNode value) {
         if (!DEFAULTS.contains(term + "=" + exact(value))) {
             boolean cosmetic = LOOKS.contains(term) && isPlain(value);
-            part.add(path + term, new Fact(term, "", exact(value), shown(value), cosmetic));
+            // a member with an odd name must not take the place of another
+            String place = path.isEmpty() && !WORD.matcher(term).matches() ? '"' + term : path + term;
+            part.add(place, new Fact(term, "", exact(value), shown(value), cosmetic));
         }
     }
 

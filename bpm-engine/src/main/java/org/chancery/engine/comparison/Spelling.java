@@ -23,19 +23,21 @@ import org.w3c.dom.Text;
  */
 final class Spelling {
 
-    private static final Pattern STANDARD = Pattern.compile("http://www\\.omg\\.org/spec/BPMN/20100524/MODEL"
-            + "|https?://www\\.omg\\.org/spec/DMN/\\d{8}/(MODEL/|dmn\\.xsd)");
+    private static final String BPMN = "http://www.omg.org/spec/BPMN/20100524/MODEL";
+    private static final Pattern DMN = Pattern.compile("https?://www\\.omg\\.org/spec/DMN/\\d{8}/(MODEL/|dmn\\.xsd)");
+
+    /** The engines' own namespaces, if {@code bpmn} or {@code dmn} follows; each reads only that of its kind of file. */
+    private static final Map<String, String> ENGINES =
+            Map.of("http://camunda.org/schema/1.0/", "camunda:", "http://operaton.org/schema/1.0/", "operaton:");
+
     private static final Map<String, String> PREFIXES = Map.of(
-            "http://camunda.org/schema/1.0/bpmn",
-            "camunda:",
-            "http://camunda.org/schema/1.0/dmn",
-            "camunda:",
             "http://camunda.org/schema/modeler/1.0",
             "modeler:",
             "http://bpmn.io/schema/dmn/biodi/2.0",
             "biodi:",
             XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI,
             "xsi:");
+
     private static final Set<String> OF_THE_TOOL = Set.of(
             "exporter",
             "exporterVersion",
@@ -54,14 +56,15 @@ final class Spelling {
             camunda:async=false camunda:asyncBefore=false camunda:asyncAfter=false camunda:exclusive=true
             camunda:calledElementBinding=latest camunda:decisionRefBinding=latest camunda:mapDecisionResult=resultList
             camunda:isStartableInTasklist=true hitPolicy=UNIQUE preferredOrientation=Rule-as-Row
-            definitions/expressionLanguage=http://www.w3.org/1999/XPath
-            definitions/typeLanguage=http://www.w3.org/2001/XMLSchema
-            definitions/expressionLanguage=https://www.omg.org/spec/DMN/20191111/FEEL/
-            definitions/typeLanguage=https://www.omg.org/spec/DMN/20191111/FEEL/
-            camunda:in/local=false camunda:out/local=false""".split("\\s+"));
+            bpmn/definitions/expressionLanguage=http://www.w3.org/1999/XPath
+            bpmn/definitions/typeLanguage=http://www.w3.org/2001/XMLSchema
+            dmn/definitions/expressionLanguage=https://www.omg.org/spec/DMN/20191111/FEEL/
+            dmn/definitions/typeLanguage=https://www.omg.org/spec/DMN/20191111/FEEL/
+            bpmn/camunda:in/local=false bpmn/camunda:out/local=false""".split("\\s+"));
 
     private static final Set<String> VOID_IF_EMPTY = Set.of("text", "description", "documentation", "extensionElements");
-    private static final Set<String> UNTRIMMED = Set.of("camunda:string", "camunda:expression");
+    private static final Set<String> UNTRIMMED =
+            Set.of("camunda:string", "camunda:expression", "operaton:string", "operaton:expression");
     private static final Set<String> UNSAID = Set.of("text", "camunda:script");
 
     private static final int LONGEST_NAMESPACE = 64;
@@ -86,16 +89,31 @@ final class Spelling {
 
     /** Without a prefix if it is the standard's. */
     static String tag(Element element) {
-        return qualified(element.getNamespaceURI(), element.getLocalName());
+        return qualified(element, element.getNamespaceURI(), element.getLocalName());
     }
 
-    private static String qualified(String namespace, String name) {
-        return namespace != null && STANDARD.matcher(namespace).matches() ? name : prefix(namespace) + name;
+    /** Only the standard of the file's own root counts as the standard. */
+    private static String qualified(Element in, String namespace, String name) {
+        boolean standard = standard(in).equals(namespace)
+                && (namespace.equals(BPMN) || DMN.matcher(namespace).matches());
+        return standard ? name : prefix(in, namespace) + name;
     }
 
-    private static String prefix(String namespace) {
+    private static String standard(Element in) {
+        return String.valueOf(in.getOwnerDocument().getDocumentElement().getNamespaceURI());
+    }
+
+    private static String kindOfFile(Element in) {
+        return standard(in).equals(BPMN) ? "bpmn" : "dmn";
+    }
+
+    private static String prefix(Element in, String namespace) {
         if (namespace == null) {
             return "{}";
+        }
+        int last = namespace.lastIndexOf('/') + 1;
+        if (namespace.substring(last).equals(kindOfFile(in)) && ENGINES.containsKey(namespace.substring(0, last))) {
+            return ENGINES.get(namespace.substring(0, last));
         }
         // a prefix of one letter may stand for a thousand, at every element
         String spelt = namespace.length() > LONGEST_NAMESPACE ? ModelFiles.hash(namespace) : namespace;
@@ -113,7 +131,7 @@ final class Spelling {
         attributes
                 .entrySet()
                 .removeIf(one -> OF_THE_TOOL.contains(one.getKey())
-                        || DEFAULTS.contains(tag + "/" + one)
+                        || DEFAULTS.contains(kindOfFile(element) + "/" + tag + "/" + one)
                         || isStandard(element) && DEFAULTS.contains(one.toString()));
         if (isStandard(element) && !references.contains(element.getAttribute("id"))) {
             attributes.remove("id");
@@ -128,13 +146,16 @@ final class Spelling {
             Node one = all.item(i);
             String namespace = one.getNamespaceURI();
             if (!XMLConstants.XMLNS_ATTRIBUTE_NS_URI.equals(namespace)) {
-                attributes.put((namespace == null ? "" : prefix(namespace)) + one.getLocalName(), one.getNodeValue());
+                String prefix = namespace == null ? "" : prefix(element, namespace);
+                attributes.put(prefix + one.getLocalName(), one.getNodeValue());
             }
         }
         attributes.computeIfPresent("xsi:type", (name, type) -> {
             int colon = type.indexOf(':');
             return qualified(
-                    element.lookupNamespaceURI(colon < 0 ? null : type.substring(0, colon)), type.substring(colon + 1));
+                    element,
+                    element.lookupNamespaceURI(colon < 0 ? null : type.substring(0, colon)),
+                    type.substring(colon + 1));
         });
         return attributes;
     }
@@ -197,7 +218,7 @@ final class Spelling {
         to.append("</>");
     }
 
-    private static String escaped(String text) {
+    static String escaped(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
     }
 

@@ -16,11 +16,16 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
     static final Severity OUTCOMES = Severity.CHANGES_OUTCOMES;
     static final Severity COSMETIC = Severity.COSMETIC;
 
-    /** Characters of one value, and particulars of one change. */
+    /** Characters of a name, and of a value of which no more differs. */
     private static final int LONGEST = 400;
 
+    /** Characters of what differs in one value. Unlike a name it is told once, so the files bound the sum. */
+    private static final int LONGEST_VALUE = 20_000;
+
     private static final int MOST_PARTICULARS = 40;
-    private static final Pattern UNSTORABLE = Pattern.compile("[\\p{Cs}\\x00]");
+
+    /** What cannot be seen, or turns the text around it; and half a character, which could not be stored. */
+    private static final Pattern UNSEEN = Pattern.compile("[\\p{Cs}\\p{Cf}\\p{Cc}&&[^\\t\\n\\r]]");
 
     static Severity cosmeticIf(boolean known) {
         return known ? COSMETIC : OUTCOMES;
@@ -31,7 +36,7 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
     }
 
     About about(String element, String kind) {
-        About about = new About(this, About.cut(element, 0), Map.of()).with("kind", kind);
+        About about = new About(this, About.cut(element, 0, LONGEST), Map.of()).with("kind", kind);
         return earlierFile.equals(file) ? about : about.with("wasFile", earlierFile);
     }
 
@@ -39,7 +44,11 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
     record About(Telling telling, String element, Map<String, Object> details) {
 
         About with(String key, String value) {
-            return put(key, cut(value, 0));
+            return put(key, cut(value, 0, LONGEST));
+        }
+
+        private About withValue(String key, Fact fact) {
+            return put(key, cut(fact.shown(), 0, LONGEST_VALUE));
         }
 
         About with(String key, int value) {
@@ -62,17 +71,24 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
             About told = telling.size() > MOST_PARTICULARS ? with("more", telling.size() - MOST_PARTICULARS) : this;
             for (int i = 0; i < Math.min(telling.size(), MOST_PARTICULARS); i++) {
                 Fact fact = telling.get(i);
-                told = told.with(i + ".what", fact.term()).with(i + ".is", fact.shown());
+                told = told.with(i + ".what", fact.term()).withValue(i + ".is", fact);
                 told = fact.which().isEmpty() ? told : told.with(i + ".which", fact.which());
             }
             return told;
         }
 
-        /** Long values are cut around the place where they part. */
+        /** Long values are cut around all that lies between their first and their last difference. */
         About withValues(String was, String is) {
             int same = Math.max(0, Arrays.mismatch(was.toCharArray(), is.toCharArray()));
             int from = Math.max(was.length(), is.length()) > LONGEST ? Math.max(0, same - LONGEST / 8) : 0;
-            return put("was", cut(was, from)).put("is", cut(is, from));
+            int tail = 0;
+            while (tail < Math.min(was.length(), is.length()) - same
+                    && was.charAt(was.length() - 1 - tail) == is.charAt(is.length() - 1 - tail)) {
+                tail++;
+            }
+            int differing = Math.max(was.length(), is.length()) - tail - from;
+            int length = Math.clamp(differing + LONGEST / 8, LONGEST, LONGEST_VALUE);
+            return put("was", cut(was, from, length)).put("is", cut(is, from, length));
         }
 
         About withValues(Fact was, Fact is) {
@@ -93,9 +109,9 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
             } else if (fact.shown().isEmpty()) {
                 setting.tell(difference.was() == null ? "setting-on" : "setting-off", severity);
             } else if (difference.was() == null) {
-                setting.with("is", fact.shown()).tell("setting-new", severity);
+                setting.withValue("is", fact).tell("setting-new", severity);
             } else {
-                setting.with("was", fact.shown()).tell("setting-gone", severity);
+                setting.withValue("was", fact).tell("setting-gone", severity);
             }
         }
 
@@ -109,11 +125,11 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
             return new About(telling, element, more);
         }
 
-        /** Half a character, which a cut or the file may hold, could not be stored. */
-        private static String cut(String text, int from) {
-            int end = Math.min(text.length(), from + LONGEST);
+        private static String cut(String text, int from, int length) {
+            int end = Math.min(text.length(), from + length);
             String part = (from > 0 ? "…" : "") + text.substring(from, end) + (end < text.length() ? "…" : "");
-            return UNSTORABLE.matcher(part).replaceAll("\uFFFD");
+            return UNSEEN.matcher(part)
+                    .replaceAll(one -> "[U+%04X]".formatted(one.group().codePointAt(0)));
         }
     }
 }

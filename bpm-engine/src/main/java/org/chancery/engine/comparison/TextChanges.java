@@ -7,12 +7,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** What differs between two files of texts, or of scenarios. */
-record TextChanges(Telling telling) {
+/**
+ * What differs between two files of texts, or of scenarios.
+ *
+ * @param asked keys of the texts for which the forms of both editions have a place
+ */
+record TextChanges(Telling telling, Set<String> asked) {
 
     /** Names of things. What applicants are told of their case ({@code status.…}) is not among them. */
-    private static final Set<String> LABELS =
-            Set.of("element", "field", "option", "help", "text", "check", "rule", "column", "decision");
+    private static final Set<String> LABELS = Set.of("element", "check", "rule", "column", "decision");
+
+    /** People answer by them. One that comes or goes with its field is no change of its own. */
+    private static final Set<String> OF_FORMS = Set.of("field", "option", "help", "text");
 
     void texts(Map<String, String> before, Map<String, String> after) {
         Pairs<String> keys = new Pairs<>(before.keySet(), after.keySet()).by(List::of);
@@ -26,13 +32,15 @@ record TextChanges(Telling telling) {
     }
 
     private void tell(String key, Fact was, Fact is) {
-        telling.about(key, "text").tell(new Fact.Difference(was, is));
+        Fact.Difference difference = new Fact.Difference(was, is);
+        boolean asks = OF_FORMS.contains(key.split("\\.", 2)[0]) && (asked.contains(key) || !difference.cameOrWent());
+        telling.about(key, "text").tell(difference, Telling.cosmeticIf(difference.cosmetic() && !asks));
     }
 
     private static Fact fact(String key, Map<String, String> texts) {
         String text = texts.get(key);
         String[] words = key.split("\\.", 2);
-        boolean label = LABELS.contains(words[0]);
+        boolean label = LABELS.contains(words[0]) || OF_FORMS.contains(words[0]);
         return (label || words[0].equals("status")) && words.length == 2
                 ? new Fact("text." + words[0], words[1], text, text, label)
                 : new Fact("text.other", key, text, text, key.equals("title") || key.equals("summary"));

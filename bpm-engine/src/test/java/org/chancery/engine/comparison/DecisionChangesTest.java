@@ -12,7 +12,7 @@ class DecisionChangesTest {
     private static final String A = rule("a", "1", "-", "10");
     private static final String B = rule("b", "2", "-", "25");
     private static final String C = rule("c", "3", "9", "50");
-    private static final String TABLE = """
+    static final String TABLE = """
             <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="d">
               <inputData id="firm" name="Firm"/>
               <decision id="quota" name="Quota"><decisionTable id="t" hitPolicy="FIRST">

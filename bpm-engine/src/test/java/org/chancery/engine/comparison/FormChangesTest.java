@@ -38,23 +38,26 @@ class FormChangesTest {
     void aNewFieldIsToldWithItsRules() {
         assertThat(told(KIND, KIND + ",{\"type\":\"number\",\"key\":\"n\",\"label\":\"Staff\",\"validate\":{\"required\":true}}"))
                 .containsExactly(
-                        "CHANGES The field “Staff” of the form “apply” is new. [type: number, key: n, required: true]");
+                        "CHANGES The field “Staff” of the form “apply” is new. "
+                                + "[type: number, key: n, label: Staff, required: true]");
     }
 
     @Test
-    void optionsCountAndTheirLabelsDoNot() {
+    void optionsCountAndSoDoTheirLabels() {
         assertThat(told("\"value\":\"b\"", "\"value\":\"c\"", "\"A\"", "\"Ay\""))
                 .containsExactly(
+                        "CHANGES The field “Kind” of the form “apply”, label of the option “a”: was “A”, is “Ay”.",
                         "CHANGES The field “Kind” of the form “apply”, option “b”: removed.",
+                        "CHANGES The field “Kind” of the form “apply”, label of the option “b”: was “B”, is no longer set.",
                         "CHANGES The field “Kind” of the form “apply”, option “c”: added.",
-                        "COSMETIC The field “Kind” of the form “apply”, label of the option “a”: was “A”, is “Ay”.");
+                        "CHANGES The field “Kind” of the form “apply”, label of the option “c”: was not set, is “B”.");
     }
 
     @Test
-    void aMoveIsCosmeticUnlessTheNewPlaceHasRulesOfItsOwn() {
+    void aMoveIsCosmeticUnlessTheNewPlaceHasRulesOrWordsOfItsOwn() {
         assertThat(told(PHONE + "," + KIND, KIND + "," + PHONE)).singleElement().asString().startsWith("COSMETIC");
         assertThat(told(PHONE + ",", "", "[]", "[" + PHONE + "]"))
-                .containsExactly("COSMETIC The field “Phone” of the form “apply” was moved from “apply” into “More”.");
+                .containsExactly("CHANGES The field “Phone” of the form “apply” was moved from “apply” into “More”.");
         assertThat(told(PHONE + ",", "", "[ ]", "[" + PHONE + "]"))
                 .containsExactly("CHANGES The field “Phone” of the form “apply” was moved from “apply” into “Hidden”.");
     }

@@ -18,7 +18,7 @@ final class JsonMutant implements Mutant {
 
     private static final Set<String> IDLE =
             Set.of("schemaVersion", "executionPlatform", "executionPlatformVersion", "exporter", "row", "id");
-    private static final Set<String> SHOWN = Set.of("label", "dateLabel", "description", "text", "columns", "showOutline", "layout");
+    private static final Set<String> SHOWN = Set.of("columns", "showOutline", "layout");
 
     private record Member(ObjectNode owner, String name) {}
 

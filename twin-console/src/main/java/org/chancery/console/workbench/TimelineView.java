@@ -15,6 +15,7 @@ import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.chancery.console.documentation.DocumentationLinks;
 import org.chancery.console.shell.Field;
 import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.Rows;
@@ -55,8 +56,13 @@ public class TimelineView extends DraftScreen {
             content.add(new Paragraph(
                     new Anchor(Tab.TIMELINE.address(draft.id(), "all", "true"), t("timeline.all", all.size()))));
         }
+        content.add(
+                new H2(t("timeline.whole")),
+                new Paragraph(
+                        text(t("timeline.documentation", draft.draft().revision()) + " "),
+                        new DocumentationLinks(draft.draft().last())));
         if (draft.mayEdit()) {
-            content.add(new H2(t("timeline.whole")), importing(draft), discarding(draft));
+            content.add(importing(draft), discarding(draft));
         }
         return content;
     }

@@ -2,9 +2,8 @@ package org.chancery.console.eventlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.chancery.console.eventlog.LogStructure.texts;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,9 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.xpath.XPathConstants;
-import javax.xml.xpath.XPathFactory;
 import org.chancery.console.eventlog.EventLog.Format;
 import org.chancery.engine.CaseHistory;
 import org.chancery.engine.CaseHistory.Act;
@@ -28,7 +24,6 @@ import org.chancery.engine.Cases.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.w3c.dom.NodeList;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -75,10 +70,9 @@ class EventLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void aLogIsValidAgainstThePublishedSchemaWithCasesAndWithout(Format format) throws Exception {
-        assumeTrue(PublishedSchemas.given().isPresent(), "see PublishedSchemas");
-        PublishedSchemas.given().get().check(format, written(format, TWO));
-        PublishedSchemas.given().get().check(format, written(format, List.of()));
+    void aLogIsBuiltAsItsStandardSaysWithCasesAndWithout(Format format) throws Exception {
+        PublishedSchemas.check(format, written(format, TWO));
+        PublishedSchemas.check(format, written(format, List.of()));
     }
 
     @Test
@@ -128,16 +122,5 @@ class EventLogTest {
 
     private static List<String> members(JsonNode array, String name) {
         return array.valueStream().map(item -> item.path(name).asString()).toList();
-    }
-
-    private static List<String> texts(byte[] xml, String path) throws Exception {
-        var document = DocumentBuilderFactory.newDefaultInstance()
-                .newDocumentBuilder()
-                .parse(new ByteArrayInputStream(xml));
-        NodeList found =
-                (NodeList) XPathFactory.newDefaultInstance().newXPath().evaluate(path, document, XPathConstants.NODESET);
-        return IntStream.range(0, found.getLength())
-                .mapToObj(i -> found.item(i).getTextContent())
-                .toList();
     }
 }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import javax.xml.transform.stream.StreamSource;
 import javax.xml.validation.SchemaFactory;
 import org.chancery.console.eventlog.EventLog.Format;
@@ -26,16 +25,20 @@ import tools.jackson.databind.json.JsonMapper;
  *   <li>https://www.ocel-standard.org/2.0/ocel20-schema-xml.xsd
  * </ul>
  */
-public record PublishedSchemas(Path folder) {
+public final class PublishedSchemas {
 
-    /** Empty unless a folder is named. */
-    public static Optional<PublishedSchemas> given() {
-        return Optional.ofNullable(System.getProperty("chancery.schemas"))
-                .map(Path::of)
-                .map(PublishedSchemas::new);
+    private PublishedSchemas() {}
+
+    /** Its {@link LogStructure} always; against the schema too if a folder is named. */
+    public static void check(Format format, byte[] log) throws Exception {
+        LogStructure.check(format, log);
+        String folder = System.getProperty("chancery.schemas");
+        if (folder != null) {
+            validate(Path.of(folder), format, log);
+        }
     }
 
-    public void check(Format format, byte[] log) throws IOException, SAXException {
+    private static void validate(Path folder, Format format, byte[] log) throws IOException, SAXException {
         if (format == Format.OCEL_JSON) {
             try (InputStream schema = Files.newInputStream(folder.resolve("ocel20-schema-json.json"))) {
                 assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
