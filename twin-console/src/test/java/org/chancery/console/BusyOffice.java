@@ -3,6 +3,10 @@ package org.chancery.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import java.util.HashSet;
+import org.chancery.engine.Drafts;
+import org.chancery.engine.Edition;
+import org.chancery.engine.ModelFiles;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,6 +61,9 @@ final class BusyOffice {
     /** The id of the registrar's own task in the case that is examined. */
     final String task;
 
+    /** The address's query for a draft of P01 in which a threshold was moved, and a gap left. */
+    final String draft;
+
     /** @param office with a {@link Calendar} */
     BusyOffice(Office office) {
         this.office = office;
@@ -74,7 +81,22 @@ final class BusyOffice {
         retryInVain();
         deployAnotherVersion();
         FiledCase.file(office, "乌鲁木齐白杨软件有限公司");
+        draft = "?draft=" + moveAThreshold();
         logIn();
+    }
+
+    private String moveAThreshold() {
+        Drafts drafts = engine.workbench().drafts();
+        Actor analyst = actor("analyst");
+        String id = PATIENT.on(() -> drafts.begin(analyst, new Edition.Deployed("est", 2), "P01-2027"));
+        Edition.Drafted first = new Edition.Drafted(id, 1);
+        ModelFiles files = drafts.files(analyst, first);
+        String table = "est-invoice-quota.dmn";
+        Map<String, String> moved = Map.of(table, files.texts().get(table).replace("&lt; 40", "&lt; 30"));
+        Set<String> others = new HashSet<>(files.ending(ModelFiles.SCENARIO).keySet());
+        others.removeAll(Set.of("usual.scenario", "minor.scenario"));
+        PATIENT.act(() -> drafts.save(analyst, first, moved, others));
+        return id;
     }
 
     private Actor actor(String name) {
