@@ -41,9 +41,9 @@ class ChangeOfLawIT {
     private static final Map<String, Map<String, Object>> APPROVALS = Map.of(
             "seal", Map.of("sealOutcome", "approve"),
             "tax", Map.of("taxOutcome", "approve", "monthlyInvoices", 25, "maxAmount", 10000),
-            "hrss", Map.of("hrssOutcome", "approve"),
-            "nhsa", Map.of("nhsaOutcome", "approve"),
-            "hpf", Map.of("hpfOutcome", "approve"),
+            "social", Map.of("hrssOutcome", "approve"),
+            "medical", Map.of("nhsaOutcome", "approve"),
+            "fund", Map.of("hpfOutcome", "approve"),
             "bank", Map.of("bankOutcome", "approve"));
 
     private final Gallery gallery = new Gallery(Path.of("target", "screens"));
@@ -98,7 +98,7 @@ class ChangeOfLawIT {
         modeler.awaitFile("est.bpmn");
         modeler.open(page.url().replaceAll(".*draft=([\\w-]+).*", "$1"), "est.bpmn", "invoiceQuota");
         modeler.moveInto("invoiceQuota", "f-issue");
-        modeler.drag("invoiceQuota", 0, -90);
+        modeler.drag("invoiceQuota", 0, -65);
         modeler.save();
         gallery.picture(page, "story-1-step");
 
@@ -175,7 +175,7 @@ class ChangeOfLawIT {
     private void granted(int place) {
         String number = file(place, place % 4 == 3 ? 0 : 8);
         complete("registrar", number, Map.of("registrarDecision", "grant"));
-        APPROVALS.forEach((department, values) -> complete(department, number, values));
+        APPROVALS.forEach((clerk, values) -> complete(clerk, number, values));
     }
 
     private String file(int place, int staff) {
