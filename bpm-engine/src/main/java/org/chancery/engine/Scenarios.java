@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  */
 public interface Scenarios {
 
+    /** Makes an engine ready for these files, which takes seconds at first; does nothing while a scenario is played. */
+    void prepare(Actor actor, ModelFiles files);
+
     /** Plays each {@code .scenario} among the files against the others. */
     default Report run(Actor actor, ModelFiles files) {
         return run(actor, files, files.ending(ModelFiles.SCENARIO).keySet(), (result, left) -> true);

@@ -16,8 +16,8 @@ public final class Starter {
     /** What a key and an organisation's code look like. */
     private static final String CODE = "[a-z][a-z0-9]{1,19}";
 
-    private static final List<String> ENDINGS =
-            List.of(".bpmn", "-start.form", "-examine.form", "_en.properties", "_zh_CN.properties");
+    private static final List<String> ENDINGS = List.of(
+            ".bpmn", "-start.form", "-examine.form", "_en.properties", "_zh_CN.properties", "-granted.scenario");
 
     private Starter() {}
 

@@ -54,6 +54,9 @@ class StarterIT {
                 Engine engine = EngineNode.start(config, quorum.ledger(), quorum.personKeys())) {
             Checks checks = engine.workbench().checks();
             assertThat(checks.of(ANALYST, stall)).isEqualTo(CLEAN);
+            assertThat(engine.workbench().scenarios().run(ANALYST, stall).results())
+                    .singleElement()
+                    .satisfies(result -> assertThat(result.failure()).isEmpty());
             for (ServiceBundle service : shipped) {
                 Checks.Verdict verdict = checks.of(ANALYST, ModelFiles.read(service.resources()));
                 assertThat(verdict.errors()).isEmpty();

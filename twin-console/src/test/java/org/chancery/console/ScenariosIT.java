@@ -130,6 +130,11 @@ class ScenariosIT {
         page.locator("#record-wait").click();
         assertThat(text).containsText("it is 2026-11-23 09:00");
         assertThat(page.locator("#recorder chancery-form input").first()).hasValue("乌鲁木齐云杉软件有限公司");
+        Locator citizen = page.locator("#recorder chancery-form input[id*=c-legalRepId]");
+        citizen.fill("430102198809120126");
+        page.locator(".form-panel > .primary").click();
+        assertThat(page.locator("#recorder .error-summary li")).hasCount(1); // only the engine knows the check digit
+        citizen.fill("430102198809120125");
         page.locator(".form-panel > .primary").click();
         assertThat(text).containsText("promised by 2026-11-24 18:00");
 

@@ -164,7 +164,7 @@ public final class FormInput {
             return refuse(problems, new Problem(name, "field.too-short", Map.of("min", min)));
         }
         if (limits.pattern().isPresent()
-                && !limits.pattern().get().matcher(text).find()) {
+                && !RationedText.has(text, limits.pattern().get())) {
             return refuse(problems, problem(name, "field.pattern"));
         }
         return field.check().isPresent() ? checked(field.check().get(), name, text, problems) : Optional.of(text);

@@ -188,6 +188,7 @@ public final class PlayedCase {
         Set<String> names = new HashSet<>(Conformance.casesIn(last, ledger.leaf(last).publicPart()));
         names.retainAll(Conformance.casesIn(first, ledger.leaf(first).publicPart()));
         return summary().statutory().isPresent()
+                && !names.isEmpty()
                 && names.stream()
                         .map(name -> judge.of(name).orElseThrow())
                         .flatMap(judged -> judged.omissions().stream())

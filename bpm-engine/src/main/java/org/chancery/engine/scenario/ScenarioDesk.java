@@ -36,21 +36,35 @@ public final class ScenarioDesk implements Scenarios {
 
     private final EngineConfig config;
     private final RepositoryService repository;
-    private final Turns turns;
+    private final DeployedModels models;
+    private final Turns<ThrowAwayEngine> turns;
 
     /** @param repository the office's, as are the models */
     public ScenarioDesk(EngineConfig config, RepositoryService repository, DeployedModels models, Above.Maker above) {
         this.config = config;
         this.repository = repository;
-        this.turns = new Turns(others -> new ThrowAwayEngine(
-                config, above, others.stream().map(models::files).toList()));
+        this.models = models;
+        this.turns = new Turns<>(others -> new ThrowAwayEngine(config, above, others));
+    }
+
+    @Override
+    public void prepare(Actor actor, ModelFiles files) {
+        Analysts.mayRead(actor);
+        turns.takeAlone(others(tried(files)), files, engine -> {
+            try {
+                engine.begin(files);
+                return true;
+            } catch (ModelRefused toldToWhoeverPlays) {
+                return false;
+            }
+        });
     }
 
     @Override
     public Report run(Actor actor, ModelFiles files, Set<String> chosen, BiPredicate<Result, Integer> goOn) {
         Analysts.mayRead(actor);
         Trial.Tried tried = tried(files);
-        List<Edition.Deployed> others = others(tried);
+        List<ModelFiles> others = others(tried);
         SortedMap<String, Scenario> scenarios = new TreeMap<>();
         files.ending(ModelFiles.SCENARIO).forEach((file, text) -> scenarios.put(file, new Scenario(text)));
         scenarios.entrySet().removeIf(one -> !chosen.contains(one.getKey()) || one.getValue().isOnlyUsual());
@@ -84,7 +98,7 @@ public final class ScenarioDesk implements Scenarios {
                         .filter(failure -> scenario.lines().isEmpty()));
     }
 
-    private Result play(List<Edition.Deployed> others, Trial.Tried tried, String file, Scenario scenario) {
+    private Result play(List<ModelFiles> others, Trial.Tried tried, String file, Scenario scenario) {
         return inTurn(others, tried, trial -> trial.result(file, scenario), failure -> failed(file, failure));
     }
 
@@ -113,7 +127,7 @@ public final class ScenarioDesk implements Scenarios {
     }
 
     private <T> T inTurn(
-            List<Edition.Deployed> others, Trial.Tried tried, Function<Trial, T> use, Function<Failure, T> failed) {
+            List<ModelFiles> others, Trial.Tried tried, Function<Trial, T> use, Function<Failure, T> failed) {
         return turns.<Supplier<T>>take(others, tried.files(), engine -> {
                     try {
                         T result = use.apply(new Trial(engine, tried));
@@ -135,8 +149,8 @@ public final class ScenarioDesk implements Scenarios {
                 files, new Reach(files), Scenario.usualIn(files.ending(ModelFiles.SCENARIO)), config.counting());
     }
 
-    /** The deployments in force that the files do not replace, each named by one of its processes. */
-    private List<Edition.Deployed> others(Trial.Tried tried) {
+    /** The deployments in force that the files do not replace. */
+    private List<ModelFiles> others(Trial.Tried tried) {
         Map<String, Edition.Deployed> byDeployment = new LinkedHashMap<>();
         Set<String> replaced = new HashSet<>();
         for (ProcessDefinition process : repository
@@ -153,7 +167,7 @@ public final class ScenarioDesk implements Scenarios {
             }
         }
         byDeployment.keySet().removeAll(replaced);
-        return List.copyOf(byDeployment.values());
+        return byDeployment.values().stream().map(models::files).toList();
     }
 
     @Override

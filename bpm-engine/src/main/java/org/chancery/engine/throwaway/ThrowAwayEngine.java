@@ -36,7 +36,7 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
  * An engine that has a node's works, checks and calendars, and nothing else of it: no row, record, key, clock or channel
  * for notices. Nothing in it runs by itself. For one thread at a time, on which no other engine has a command open.
  */
-public final class ThrowAwayEngine implements AutoCloseable {
+public final class ThrowAwayEngine implements Turns.Kept {
 
     private static final String NAME = "scenario";
 
@@ -140,7 +140,7 @@ public final class ThrowAwayEngine implements AutoCloseable {
         fuse.renew();
     }
 
-    /** Whether it can begin with them without deploying. */
+    @Override
     public boolean holds(ModelFiles files) {
         return deployed.filter(there -> there.hash().equals(files.hash())).isPresent();
     }

@@ -12,34 +12,51 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.chancery.engine.Edition;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 
 /**
  * A node's throw-away engines: two at most, made when they are needed, kept for the next scenario, and closed when nobody
- * has asked for a while. Each turn has a thread of its own, which knows nothing of who acts in the office. Thread-safe.
+ * has asked for a while. Each turn has a thread of its own, which knows nothing of who acts in the office. It must not
+ * read the office's database: it may be interrupted, and H2 then closes its file. Thread-safe.
  */
-public final class Turns {
+public final class Turns<E extends Turns.Kept> {
 
     private static final int AT_A_TIME = 2;
-    private static final Duration WAITING = Duration.ofMinutes(1);
-    private static final Duration LONGEST = Duration.ofMinutes(2);
-    private static final Duration KEPT = Duration.ofMinutes(5);
 
-    private final Function<List<Edition.Deployed>, ThrowAwayEngine> making;
+    private final Function<List<ModelFiles>, E> making;
+    private final Times times;
     private final Semaphore free = new Semaphore(AT_A_TIME, true);
-    private final List<Warm> idle = new ArrayList<>();
+    private final List<Warm<E>> idle = new ArrayList<>();
     private final ScheduledThreadPoolExecutor closing = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("scenario-idle").factory());
 
+    /** An engine, as far as it matters here. */
+    public interface Kept {
+
+        /** Whether it can begin with them without deploying. */
+        boolean holds(ModelFiles files);
+
+        void close();
+    }
+
+    /** How long one waits for a turn, how long it may last, and how long an engine is kept after it. */
+    record Times(Duration waiting, Duration longest, Duration kept) {}
+
     /** @param since in nanoseconds */
-    private record Warm(List<Edition.Deployed> others, ThrowAwayEngine engine, long since) {}
+    private record Warm<E>(List<ModelFiles> others, E engine, long since) {}
 
     /** @param making an engine with these other services in force */
-    public Turns(Function<List<Edition.Deployed>, ThrowAwayEngine> making) {
+    public Turns(Function<List<ModelFiles>, E> making) {
+        this(making, new Times(Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofMinutes(5)));
+    }
+
+    Turns(Function<List<ModelFiles>, E> making, Times times) {
         this.making = making;
+        this.times = times;
         closing.setKeepAliveTime(1, TimeUnit.MINUTES);
         closing.allowCoreThreadTimeOut(true);
     }
@@ -48,22 +65,43 @@ public final class Turns {
      * Waits for a turn, and for its end.
      *
      * @param files with which the engine is going to begin
-     * @return empty if it took two minutes and was broken off
+     * @return empty if it took too long and was broken off
      */
-    public <T> Optional<T> take(List<Edition.Deployed> others, ModelFiles files, Function<ThrowAwayEngine, T> use) {
-        FutureTask<T> turn = new FutureTask<>(() -> use(others, files, use));
+    public <T> Optional<T> take(List<ModelFiles> others, ModelFiles files, Function<E, T> use) {
         try {
-            if (!free.tryAcquire(WAITING.toSeconds(), TimeUnit.SECONDS)) {
+            if (!free.tryAcquire(times.waiting().toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new EngineException.NotPermitted("scenario.busy", Map.of());
             }
-            Thread.ofPlatform().daemon().name("scenario").start(() -> {
-                try {
-                    turn.run();
-                } finally {
-                    free.release(); // only now: what cannot be broken off keeps its turn, and takes no third processor
-                }
-            });
-            return Optional.of(turn.get(LONGEST.toSeconds(), TimeUnit.SECONDS));
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+        return have(others, files, use);
+    }
+
+    /** Takes a turn only if none is taken. Whoever comes meanwhile waits for its engine, and does not make another. */
+    public void takeAlone(List<ModelFiles> others, ModelFiles files, Function<E, ?> use) {
+        if (free.tryAcquire(AT_A_TIME)) {
+            try {
+                have(others, files, use);
+            } finally {
+                free.release(AT_A_TIME - 1);
+            }
+        }
+    }
+
+    /** Has a turn that was taken, and gives it back. */
+    private <T> Optional<T> have(List<ModelFiles> others, ModelFiles files, Function<E, T> use) {
+        AtomicBoolean awaited = new AtomicBoolean(true); // FEEL takes the thread's own flag down when it heeds it
+        FutureTask<T> turn = new FutureTask<>(() -> use(others, files, use, awaited::get));
+        Thread.ofPlatform().daemon().name("scenario").start(() -> {
+            try {
+                turn.run();
+            } finally {
+                free.release(); // only now: what cannot be broken off keeps its turn, and takes no third processor
+            }
+        });
+        try {
+            return Optional.of(turn.get(times.longest().toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException tooLong) {
             return Optional.empty();
         } catch (ExecutionException e) {
@@ -71,32 +109,38 @@ public final class Turns {
                     ? refusal
                     : new EngineException.Failed("a scenario", e.getCause());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new EngineException.Failed("interrupted", e);
+            throw interrupted(e);
         } finally {
+            awaited.set(false);
             turn.cancel(true);
         }
     }
 
-    private <T> T use(List<Edition.Deployed> others, ModelFiles files, Function<ThrowAwayEngine, T> use) {
-        ThrowAwayEngine engine = warm(others, files).orElseGet(() -> making.apply(others));
+    private static EngineException interrupted(InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new EngineException.Failed("interrupted", e);
+    }
+
+    private <T> T use(List<ModelFiles> others, ModelFiles files, Function<E, T> use, BooleanSupplier awaited) {
+        E engine = warm(others, files).orElseGet(() -> making.apply(others));
         boolean sound = false;
         try {
             T result = use.apply(engine);
-            sound = !Thread.interrupted();
+            sound = awaited.getAsBoolean();
             return result;
         } finally {
             if (sound) {
-                keep(new Warm(others, engine, System.nanoTime()));
+                keep(new Warm<>(others, engine, System.nanoTime()));
             } else {
+                Thread.interrupted(); // or closing would be broken off too
                 engine.close();
             }
         }
     }
 
     /** Best one that has these files deployed. If none fits, one makes room for the engine that is made. */
-    private synchronized Optional<ThrowAwayEngine> warm(List<Edition.Deployed> others, ModelFiles files) {
-        Optional<Warm> fitting = idle.stream()
+    private synchronized Optional<E> warm(List<ModelFiles> others, ModelFiles files) {
+        Optional<Warm<E>> fitting = idle.stream()
                 .filter(warm -> warm.others().equals(others))
                 .max(Comparator.comparing(warm -> warm.engine().holds(files)));
         if (fitting.isEmpty() && !idle.isEmpty()) {
@@ -106,13 +150,14 @@ public final class Turns {
         return fitting.map(Warm::engine);
     }
 
-    private synchronized void keep(Warm warm) {
+    private synchronized void keep(Warm<E> warm) {
         idle.add(warm);
-        closing.schedule(this::closeIdle, KEPT.toSeconds(), TimeUnit.SECONDS);
+        closing.schedule(this::closeIdle, times.kept().toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private synchronized void closeIdle() {
-        while (!idle.isEmpty() && System.nanoTime() - idle.getFirst().since() >= KEPT.toNanos()) {
+        while (!idle.isEmpty()
+                && System.nanoTime() - idle.getFirst().since() >= times.kept().toNanos()) {
             idle.removeFirst().engine().close();
         }
     }

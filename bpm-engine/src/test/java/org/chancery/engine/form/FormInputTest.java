@@ -17,6 +17,7 @@ import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.FieldCheck;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -299,6 +300,21 @@ class FormInputTest {
                         refused -> assertThat(refused.problems())
                                 .extracting(Problem::code)
                                 .containsExactly(code));
+    }
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aPatternThatBacktracksWithoutEndRefusesTheText() throws Exception {
+        FormSchema form = FormSchema.parse(FORM.replace("^[0-9]{6}$", "^(.*a){30}$|[a-z]+@"));
+        assertThatThrownBy(() -> input.check(form, Map.of("company", "Tianshan", "postcode", "a".repeat(60) + "!")))
+                .isInstanceOfSatisfying(
+                        InvalidInput.class,
+                        refused -> assertThat(refused.problems())
+                                .extracting(Problem::code)
+                                .containsExactly("field.pattern"));
+        String slow = "b".repeat(FormInput.MAX_TEXT - 3) + " b@"; // read once from each of its letters
+        assertThat(input.check(form, Map.of("company", "Tianshan", "postcode", slow)))
+                .containsEntry("postcode", slow);
     }
 
     @Test

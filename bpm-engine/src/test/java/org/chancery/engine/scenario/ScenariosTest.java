@@ -198,6 +198,7 @@ class ScenariosTest {
     @Test
     void filesThatCannotBeDeployedAreNamed() {
         ModelFiles broken = Stall.FILES.with(Map.of("stall.bpmn", Stall.BPMN.replace("${lapse}", "${nothing}")));
+        scenarios.prepare(ANALYST, broken);
         assertThat(failure(broken, FILED).orElseThrow().reasons())
                 .extracting(reason -> reason.about().isEmpty() ? reason.code() : reason.about())
                 .startsWith("scenario.files-refused", "stall.bpmn lapse");
@@ -291,6 +292,8 @@ class ScenariosTest {
     @Test
     void itIsForThoseWhoMayReadDrafts() {
         assertThatThrownBy(() -> scenarios.run(Cast.named("market"), Stall.FILES))
+                .isInstanceOf(EngineException.NotPermitted.class);
+        assertThatThrownBy(() -> scenarios.prepare(Cast.APPLICANT, Stall.FILES))
                 .isInstanceOf(EngineException.NotPermitted.class);
         assertThatThrownBy(() -> scenarios.play(Cast.APPLICANT, Stall.FILES, ""))
                 .isInstanceOf(EngineException.NotPermitted.class);

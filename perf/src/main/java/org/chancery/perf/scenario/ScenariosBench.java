@@ -59,6 +59,11 @@ public final class ScenariosBench {
     }
 
     private static void measure(Scenarios scenarios, ModelFiles files) {
+        tell("making ready, while the tab opens", 1, round -> {
+            long begun = System.nanoTime();
+            scenarios.prepare(ANALYST, files);
+            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+        });
         tell("bank-rejects, the first of this node", 1, round -> time(scenarios, files, LONGEST));
         tell("bank-rejects again", ROUNDS, round -> time(scenarios, files, LONGEST));
         tell("bank-rejects after a change of the model", ROUNDS, round -> {

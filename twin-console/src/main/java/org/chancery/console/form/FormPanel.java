@@ -87,11 +87,6 @@ public class FormPanel extends Div {
             } else {
                 summarise(submission.problems());
             }
-        } catch (EngineException.InvalidInput invalid) {
-            List<CaseForm.Problem> problems =
-                    invalid.problems().stream().map(this::readable).toList();
-            form.mark(problems);
-            summarise(problems);
         } catch (EngineException refusal) {
             refuse(refusal);
         } catch (LedgerException.UnknownOutcome unknown) {
@@ -103,7 +98,15 @@ public class FormPanel extends Div {
         }
     }
 
-    private void refuse(EngineException refusal) {
+    /** Shows why what was sent is refused; an act that goes on beside the page calls this itself. */
+    public void refuse(EngineException refusal) {
+        if (refusal instanceof EngineException.InvalidInput invalid) {
+            List<CaseForm.Problem> problems =
+                    invalid.problems().stream().map(this::readable).toList();
+            form.mark(problems);
+            summarise(problems);
+            return;
+        }
         above.add(
                 repeatable && refusal instanceof EngineException.UnknownOutcome
                         ? new Notice(

@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.diagram.Diagram;
 import org.chancery.console.form.FormPanel;
@@ -28,6 +29,7 @@ import org.chancery.console.workbench.OpenDraft;
 import org.chancery.console.workbench.Tab;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Scenarios;
 import org.chancery.engine.Scenarios.Move;
@@ -57,6 +59,7 @@ final class Recorder extends Section {
     private final Action toTimer;
     private final Action back;
     private final Div stage;
+    private FormPanel form;
 
     /**
      * @param from the text that it goes on from; empty for a new one
@@ -113,13 +116,18 @@ final class Recorder extends Section {
     }
 
     private void later(Supplier<Scene> work) {
+        later(work, refusal -> say(bench.refusals().notice(refusal, getLocale())));
+    }
+
+    private void later(Supplier<Scene> work, Consumer<EngineException> refused) {
         HtmlComponent progress = new HtmlComponent("progress");
         progress.getElement().setAttribute("aria-hidden", "true");
         say(Action.row(progress, new Span(getTranslation("scenarios.record.playing"))));
         stage.setEnabled(false);
         Beside.run(work, this::arrive, refusal -> {
             stage.setEnabled(true);
-            say(bench.refusals().notice(refusal, getLocale()));
+            said.removeAll();
+            refused.accept(refusal);
         });
     }
 
@@ -205,13 +213,14 @@ final class Recorder extends Section {
         doing.add(heading);
         if (!offers.isEmpty()) {
             Offer offer = offers.get(chosen);
-            doing.add(new FormPanel(
+            form = new FormPanel(
                     bench.refusals(),
                     offer.form(),
                     offer.values(),
                     texts,
                     getTranslation("scenarios.record.do"),
-                    values -> arrive(recording(new Move.Take(offer, values)).get())));
+                    values -> later(recording(new Move.Take(offer, values)), form::refuse));
+            doing.add(form);
         }
         if (scenes.size() > 1) { // the button that was pressed is gone
             heading.getElement().executeJs("this.focus()");

@@ -64,6 +64,7 @@ public class ScenariosView extends DraftScreen {
             return recorder(chosen);
         }
         recording = Optional.empty();
+        prepare(draft.actor(), draft.files());
         text = chosen.or(() -> files.stream().findFirst()).map(this::editor);
         list = new ScenarioList(draft, text.map(ScenarioText::file).orElse(""));
         Div side = new Div(list);
@@ -79,6 +80,17 @@ public class ScenariosView extends DraftScreen {
         shown = null;
         showResults();
         return new Div(invented(), top, progress, summary, columns, coverage);
+    }
+
+    /** While the page is being read. What stands in the way is told when a scenario is run. */
+    private void prepare(Actor actor, ModelFiles files) {
+        Beside.run(
+                () -> {
+                    bench.workbench().scenarios().prepare(actor, files);
+                    return files;
+                },
+                ready -> {},
+                refusal -> {});
     }
 
     private Set<String> scenarios() {

@@ -1,0 +1,56 @@
+package org.chancery.engine.form;
+
+import java.util.regex.Pattern;
+
+/**
+ * A text that a pattern may read only so often. One that backtracks could read for years, and heeds no interrupt. Readings
+ * are counted, not seconds, so each node comes to the same answer.
+ */
+final class RationedText implements CharSequence {
+
+    private static final long LEAST_READINGS = 1_000_000;
+
+    private final String text;
+    private long left;
+
+    private static final class UsedUp extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private RationedText(String text) {
+        this.text = text;
+        left = LEAST_READINGS + 2L * text.length() * text.length(); // to its end and back, from each letter
+    }
+
+    /** @return false also if the pattern comes to no end */
+    static boolean has(String text, Pattern pattern) {
+        try {
+            return pattern.matcher(new RationedText(text)).find();
+        } catch (UsedUp | StackOverflowError endless) {
+            return false;
+        }
+    }
+
+    @Override
+    public char charAt(int index) {
+        if (--left < 0) {
+            throw new UsedUp();
+        }
+        return text.charAt(index);
+    }
+
+    @Override
+    public int length() {
+        return text.length();
+    }
+
+    @Override
+    public CharSequence subSequence(int start, int end) {
+        return text.subSequence(start, end);
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}
