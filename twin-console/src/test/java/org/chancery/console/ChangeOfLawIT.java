@@ -31,13 +31,15 @@ class ChangeOfLawIT {
 
     private static final int PAST = Integer.getInteger("chancery.past", 8);
 
-    /** Every fourth company expects no staff, which gives it a risk of 30. */
-    private static final int WITHOUT_STAFF = PAST / 4;
+    /** Every fourth was granted; half of those expect no staff, which gives them a risk of 30. */
+    private static final int WITHOUT_STAFF = PAST / 8;
 
     private static final Instant MONDAY_IN_SHANGHAI = Instant.parse("2026-11-29T16:00:00Z");
     private static final SetClock CLOCK = new SetClock(Instant.parse("2026-11-25T02:00:00Z"));
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(120));
 
+    private static final Map<String, Object> REFUSAL =
+            Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "不符");
     private static final Map<String, Map<String, Object>> APPROVALS = Map.of(
             "seal", Map.of("sealOutcome", "approve"),
             "tax", Map.of("taxOutcome", "approve", "monthlyInvoices", 25, "maxAmount", 10000),
@@ -63,7 +65,7 @@ class ChangeOfLawIT {
             office = opened;
             engine = office.part(Engine.class);
             Office.awaitRecording(engine);
-            IntStream.range(0, PAST).forEach(this::granted);
+            IntStream.range(0, PAST).forEach(this::decided);
             String inFlight = file(PAST, 0);
 
             Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
@@ -98,7 +100,7 @@ class ChangeOfLawIT {
         modeler.awaitFile("est.bpmn");
         modeler.open(page.url().replaceAll(".*draft=([\\w-]+).*", "$1"), "est.bpmn", "invoiceQuota");
         modeler.moveInto("invoiceQuota", "f-issue");
-        modeler.drag("invoiceQuota", 0, -65);
+        modeler.drag("invoiceQuota", 0, -80);
         modeler.save();
         gallery.picture(page, "story-1-step");
 
@@ -147,8 +149,7 @@ class ChangeOfLawIT {
     private void holdItAgainstThePast(Page page) {
         page.locator("[data-tab=backtest]").click();
         page.locator("#backtest-start").click();
-        assertThat(page.locator(".backtest-headline"))
-                .containsText("%,d of %,d cases would change".formatted(WITHOUT_STAFF, PAST));
+        assertThat(page.locator(".backtest-headline")).containsText("%,d of %,d ".formatted(WITHOUT_STAFF, PAST));
         gallery.picture(page, "story-6-backtest");
     }
 
@@ -172,8 +173,12 @@ class ChangeOfLawIT {
                 colleague.locator("#enactment-state[data-state=APPROVED]"));
     }
 
-    private void granted(int place) {
-        String number = file(place, place % 4 == 3 ? 0 : 8);
+    private void decided(int place) {
+        String number = file(place, place % 8 == 7 ? 0 : 8);
+        if (place % 4 != 3) {
+            complete("registrar", number, REFUSAL);
+            return;
+        }
         complete("registrar", number, Map.of("registrarDecision", "grant"));
         APPROVALS.forEach((clerk, values) -> complete(clerk, number, values));
     }

@@ -33,7 +33,7 @@ class DraftHead extends Div {
         facts.addClassName("draft-facts");
         if (Bench.writes(open.actor()) && draft.state() == Drafts.State.OPEN && !open.mayEdit()) {
             NativeButton button = new NativeButton(getTranslation("workbench.take-over"), click -> takeOver.run());
-            button.addClassName("action");
+            button.addClassName("link");
             facts.add(button);
         }
         Div name = new Div(back, new H1(draft.title()), facts);
