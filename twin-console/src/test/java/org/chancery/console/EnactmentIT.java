@@ -112,6 +112,9 @@ class EnactmentIT {
         colleague.locator("#pending-proposals a").click();
         assertThat(colleague.locator("#enactment-approve")).hasText("Approve for Monday 30 November 2026");
         assertThat(colleague.locator("[data-of=backtest]")).containsText("No backtest");
+        colleague.locator("#enactment-second-look").click();
+        assertThat(colleague.locator(".scenario-summary .scenario-state")).hasAttribute("data-state", "passed");
+        assertThat(colleague.locator(".checks")).not().hasAttribute("data-found", "errors");
         gallery.look(colleague, "approval", "en");
         colleague.locator("#enactment-approve").click();
         assertThat(analyst.locator("#enactment-state")).hasAttribute("data-state", "APPROVED");
@@ -129,6 +132,45 @@ class EnactmentIT {
         assertThat(monday.path("from").asText()).isEqualTo(MONDAY_IN_SHANGHAI.toString());
         assertThat(monday.path("ground").asText()).isEqualTo(GROUND);
         assertThat(monday.path("receipt").asText()).contains(monday.findValuesAsText("sha256"));
+    }
+
+    /** Not of P01, which takes one change at a time. */
+    @Test
+    void aProposalIsWithdrawnReturnedAndRevoked() {
+        Drafts drafts = office.part(Engine.class).workbench().drafts();
+        Actor author = FiledCase.actor(office, "analyst");
+        Edition.Drafted first = new Edition.Drafted(drafts.begin(author, new Edition.Deployed("evl", 1), "Ratings"), 1);
+        ModelFiles files = drafts.files(author, first);
+        Map<String, String> noted = Map.of("evl_en.properties", files.texts().get("evl_en.properties") + "\n# 2026\n");
+        drafts.save(author, first, noted, files.ending(ModelFiles.SCENARIO).keySet());
+        Page analyst = office.person("analyst");
+        analyst.navigate(Tab.APPROVAL.address(first.draft()));
+        Page colleague = office.person("analyst2", "en", ColorScheme.LIGHT, 1280, 800);
+        colleague.navigate(Tab.APPROVAL.address(first.draft()));
+
+        analyst.locator("#enactment-ground").fill(GROUND);
+        press(analyst, "propose", "PROPOSED");
+        press(analyst, "withdraw", "WITHDRAWN");
+
+        press(analyst, "propose", "PROPOSED");
+        colleague.reload();
+        colleague.locator("#enactment-return").click();
+        assertThat(colleague.locator("#enactment-reason")).isFocused();
+        colleague.locator("#enactment-reason").fill("The council has not decided yet");
+        press(colleague, "return", "RETURNED");
+        assertThat(analyst.locator("#enactment-state")).containsText("The council has not decided yet");
+
+        press(analyst, "propose", "PROPOSED");
+        press(colleague, "approve", "APPROVED");
+        colleague.locator("#enactment-reason").fill("The council has put it off");
+        press(colleague, "revoke", "REVOKED");
+        assertThat(drafts.draft(author, first.draft()).state()).isEqualTo(Drafts.State.OPEN);
+        assertThat(office.complaints).isEmpty();
+    }
+
+    private static void press(Page page, String act, String state) {
+        page.locator("#enactment-" + act).click();
+        assertThat(page.locator("#enactment-state")).hasAttribute("data-state", state);
     }
 
     private static JsonNode inForce(String day) throws Exception {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.chancery.console.backtest.BacktestSummary;
 import org.chancery.console.changes.ChangeList;
 import org.chancery.console.shell.Facts;
 import org.chancery.console.shell.Field;
@@ -64,6 +65,14 @@ class Proposal extends Div {
         Div columns = new Div(terms, attached);
         columns.addClassName("enactment-columns");
         add(columns);
+        if (enactment.state() == State.PROPOSED
+                && draft.draft().last().equals(enactment.evidence().revision())) {
+            add(new SecondLook(bench, draft));
+        }
+        enactment
+                .evidence()
+                .backtest()
+                .ifPresent(run -> add(new H2(getTranslation("workbench.tab.backtest")), new BacktestSummary(run)));
         if (enactment.terms().rule() != Rule.KEEP) {
             add(progress.filter(ordered -> ordered.total() > 0)
                     .map(this::migrated)

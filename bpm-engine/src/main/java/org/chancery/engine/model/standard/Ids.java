@@ -20,6 +20,10 @@ final class Ids {
             if (id.isBlank() && (Node.isFlowNode(at) || Bpmn.is(at, "process"))) {
                 faults.add(at, "unrunnable.no-id", at.getLocalName());
             }
+            // Operaton drops the spaces; what reads the file beside it, for duties or for witnesses, would not
+            if (!id.isBlank() && !id.equals(id.strip())) {
+                faults.add(at, "unrunnable.padded-id", id.strip());
+            }
         }
     }
 }
