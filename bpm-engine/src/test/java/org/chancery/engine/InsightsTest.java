@@ -202,16 +202,17 @@ class InsightsTest {
 
     @Test
     void casesThatEndInOneInstantAreAllReadUnlessTheReaderHasHadEnough() {
-        for (String district : List.of(WEST, WEST, EAST)) {
+        for (String district : List.of(WEST, WEST, WEST, WEST, EAST)) {
             String number = file(district);
             complete(0, AMR_LI, number, "fine");
             complete(0, TAX_ZHAO, number, "fine");
         }
-        assertThat(histories(ANALYST)).hasSize(3).doesNotHaveDuplicates();
-        assertThat(insights.analyse(ANALYST, selection(), read -> false)
-                        .durations()
-                        .count())
-                .isOne();
+        assertThat(histories(ANALYST)).hasSize(5).doesNotHaveDuplicates();
+
+        List<Long> progress = new ArrayList<>();
+        Analysis part = insights.analyse(ANALYST, selection(), read -> progress.add(read) && read < 2);
+        assertThat(progress).containsExactly(1L, 2L);
+        assertThat(part.durations().count()).isEqualTo(2);
     }
 
     private static String file(String district) {

@@ -16,8 +16,6 @@ import org.chancery.engine.statistics.Reach;
  */
 record EndedCases(List<String> definitions, Period period, Reach reach) {
 
-    static final int PAGE = 200;
-
     record Ended(long at, String number, String pseudonym, List<Long> entries) {}
 
     private record Row(long at, String number, String root) {}
@@ -29,10 +27,10 @@ record EndedCases(List<String> definitions, Period period, Reach reach) {
     }
 
     /** The page that follows the case with this end and number. */
-    List<Ended> after(Connection connection, long at, String number) {
+    List<Ended> after(Connection connection, long at, String number, int size) {
         List<Object> values = new ArrayList<>();
         String sql = "select ENDED_AT_, NUMBER_, ROOT_ID_" + from(at, values)
-                + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit " + PAGE;
+                + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit " + size;
         values.addAll(List.of(at, number));
         CaseLeaves leaves = new CaseLeaves(connection);
         return Sql.ask(

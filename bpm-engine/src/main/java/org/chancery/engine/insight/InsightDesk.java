@@ -34,6 +34,9 @@ public record InsightDesk(
         DeployedModels models)
         implements Insights {
 
+    /** Pages double from one case to this many, so the first is told at once, and few cases take the path of many. */
+    private static final int LARGEST_PAGE = 200;
+
     @Override
     public long count(Actor actor, Selection selection) {
         return cases(actor, selection)
@@ -69,7 +72,7 @@ public record InsightDesk(
 
     private void tell(EndedCases cases, String service, Predicate<CaseHistory> reader) {
         Function<String, Plan> plans = plans(service);
-        List<Ended> page = page(cases, cases.period().from().toEpochMilli(), "");
+        List<Ended> page = page(cases, cases.period().from().toEpochMilli(), "", 1);
         while (!page.isEmpty()) {
             for (Ended ended : page) {
                 Optional<CaseHistory> history = read(ended, new Reading(service, plans), cases.reach());
@@ -77,12 +80,12 @@ public record InsightDesk(
                     return;
                 }
             }
-            page = page(cases, page.getLast().at(), page.getLast().number());
+            page = page(cases, page.getLast().at(), page.getLast().number(), Math.min(2 * page.size(), LARGEST_PAGE));
         }
     }
 
-    private List<Ended> page(EndedCases cases, long at, String number) {
-        return transactions.run(connection -> cases.after(connection, at, number));
+    private List<Ended> page(EndedCases cases, long at, String number, int size) {
+        return transactions.run(connection -> cases.after(connection, at, number, size));
     }
 
     private Function<String, Plan> plans(String service) {
