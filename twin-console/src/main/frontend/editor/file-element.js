@@ -1,9 +1,9 @@
-/** After the last change of several. */
-const QUIET_MILLIS = 700;
+/** After the last change of several; longer than the modeler's panel holds back what is typed. */
+const QUIET_MILLIS = 1200;
 
 /**
- * What the editors of decisions, forms and texts have in common: see `ScriptedEditor`. The libraries are fetched when the first
- * file is shown, so the editors of other files do not wait for them. It has `data-ready` once it can be worked with.
+ * The browser's half of `FileEditor`. The libraries are fetched when the first file is shown, so the editors of other files do
+ * not wait for them. It has `data-ready` once it can be worked with, and `data-unsent` until the server has all changes.
  *
  * @param {() => Promise<Function>} load gives the class of the board, which draws one file
  */
@@ -12,12 +12,17 @@ export const fileElement = (load) =>
     /** What the server asks for is done in its order. */
     #queue = Promise.resolve();
     #timer;
+    #shows = 0;
+    #changes = 0;
     #given;
-    #sent;
     #untouched;
+    #sent;
+    /** The server's, to what was sent last. */
+    #answer;
 
     show(what) {
       this.removeAttribute('data-ready');
+      const turn = ++this.#shows;
       this.#next(async () => {
         const given = JSON.parse(what);
         const place = this.#given?.file === given.file ? this.board?.place() : undefined;
@@ -27,16 +32,18 @@ export const fileElement = (load) =>
           const Board = await load();
           this.board = new Board(this, given, {
             changed: () => this.#changed(),
-            selected: (id) => this.#tell('file-selected', { id }),
+            selected: (id) => this.$server.selected(id),
           });
           await this.board.open(place);
-          this.#untouched = (await this.board.written()).content;
-          this.#sent = await this.#written();
+          const { content, texts } = await this.board.written();
+          this.#untouched = content;
+          this.#sent = JSON.stringify({ texts });
+          this.#answer = Promise.resolve();
         } catch (failure) {
           this.#close();
-          this.#refuse(given.words.unreadable, failure.message);
+          this.#refuse(given.words.unreadable, String(failure?.message));
         }
-        this.setAttribute('data-ready', given.file);
+        if (turn === this.#shows) this.setAttribute('data-ready', given.file);
       });
     }
 
@@ -60,6 +67,7 @@ export const fileElement = (load) =>
 
     #changed() {
       if (!this.#given.editable) return;
+      this.#changes++;
       this.toggleAttribute('data-unsent', true);
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => this.#next(() => this.#send()), QUIET_MILLIS);
@@ -68,10 +76,15 @@ export const fileElement = (load) =>
     async #send() {
       if (!this.hasAttribute('data-unsent')) return;
       clearTimeout(this.#timer);
+      const changes = this.#changes;
       const written = await this.#written();
-      if (written !== this.#sent) this.#tell('file-changed', { opening: this.#given.opening, written });
+      if (written !== this.#sent) this.#answer = this.$server.changed(this.#given.opening, written);
       this.#sent = written;
-      this.removeAttribute('data-unsent');
+      // Not awaited: the server takes calls in their order, and answers none while it decides on a navigation.
+      this.#answer.then(
+        () => changes === this.#changes && this.removeAttribute('data-unsent'),
+        () => (this.#sent = undefined),
+      );
     }
 
     /** A library writes a file in its own way; that alone is no change. */
@@ -96,13 +109,8 @@ export const fileElement = (load) =>
       this.append(notice);
     }
 
-    #tell(type, detail) {
-      this.dispatchEvent(new CustomEvent(type, { detail }));
-    }
-
     #next(step) {
-      const done = this.#queue.then(step);
-      this.#queue = done.catch(reportError);
+      this.#queue = this.#queue.then(step).catch(reportError);
       return this.#queue;
     }
   };

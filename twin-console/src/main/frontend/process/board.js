@@ -66,26 +66,17 @@ export class Board {
     host.replaceChildren(this.tools.bar, this.notes, this.canvas, this.properties);
   }
 
-  /** @returns whether the file can be shown; if not, a sentence stands in its place */
-  async open(view) {
-    try {
-      const original = parse(this.given.xml);
-      const drawn = original.getElementsByTagNameNS('*', 'BPMNPlane').length > 0;
-      const { warnings } = await this.modeler.importXML(drawn ? readable(original) : await this.layOut(readable(original)));
-      this.reorder = keepOrder(this.modeler.getDefinitions());
-      this.untouched = await this.serialised();
-      this.remainder = new Remainder(original, parse(this.untouched), !drawn);
-      if (warnings.length > 0) this.tell('own.unread', warnings.map(({ message }) => message));
-    } catch (unreadable) {
-      this.close();
-      const reason = make('code', {}, String(unreadable.message).slice(0, 400));
-      this.host.replaceChildren(make('p', { class: 'empty', role: 'alert' }, this.t('own.unreadable'), ' ', reason));
-      return false;
-    }
+  async open(place) {
+    const original = parse(this.given.content);
+    const drawn = original.getElementsByTagNameNS('*', 'BPMNPlane').length > 0;
+    const { warnings } = await this.modeler.importXML(drawn ? readable(original) : await this.layOut(readable(original)));
+    this.reorder = keepOrder(this.modeler.getDefinitions());
+    this.untouched = await this.serialised();
+    this.remainder = new Remainder(original, parse(this.untouched), !drawn);
+    if (warnings.length > 0) this.tell('own.unread', warnings.map(({ message }) => message));
     await panelListens();
     this.listen();
-    this.look(view);
-    return true;
+    this.look(place);
   }
 
   /** A label has the width of the file's own name, two Chinese characters perhaps, and words would be cut to that. */
@@ -112,6 +103,17 @@ export class Board {
     const canvas = this.modeler.get('canvas');
     this.canvas.querySelector('.djs-container > svg').setAttribute('aria-label', this.t('own.canvas'));
     this.modeler.on('commandStack.changed', () => this.listener.changed());
+    for (const part of [this.canvas, this.properties]) {
+      part.addEventListener('input', ({ target }) => {
+        this.typedIn = target;
+        this.listener.changed();
+      });
+    }
+    // Plain Operaton deploys no process without it, and a new pool brings one.
+    this.modeler.on('commandStack.shape.create.executed', ({ context: { shape } }) => {
+      const process = shape.businessObject.processRef;
+      if (process && !process.isExecutable) process.historyTimeToLive ??= 'P3650D';
+    });
     this.modeler.on('selection.changed', ({ newSelection }) => {
       const id = newSelection.length === 1 ? newSelection[0].businessObject.id : '';
       if (id !== this.selected) this.listener.selected((this.selected = id));
@@ -121,8 +123,7 @@ export class Board {
   }
 
   /** Where the reader was, so that another's save does not move the diagram under their eyes. */
-  view() {
-    if (!this.modeler) return undefined;
+  place() {
     const canvas = this.modeler.get('canvas');
     return { root: canvas.getRootElement().id, box: canvas.viewbox(), selected: this.selected };
   }
@@ -144,7 +145,7 @@ export class Board {
   }
 
   select(id) {
-    const element = this.modeler?.get('elementRegistry').get(id);
+    const element = this.modeler.get('elementRegistry').get(id);
     if (!element) return;
     this.tools.endSimulation();
     const canvas = this.modeler.get('canvas');
@@ -159,19 +160,24 @@ export class Board {
   }
 
   mark(marks) {
-    if (this.modeler) showMarks(this.modeler, marks, this.t);
+    showMarks(this.modeler, marks, this.t);
   }
 
   endTyping() {
-    this.modeler?.get('directEditing').complete();
+    this.modeler.get('directEditing').complete();
+    // A field of the panel holds back what is typed for a while, or until it is left.
+    if (this.host.hasAttribute('data-unsent') && this.typedIn === document.activeElement) {
+      ['blur', 'focusout'].forEach((left) => this.typedIn.dispatchEvent(new FocusEvent(left)));
+    }
+    this.typedIn = undefined;
   }
 
   /** The file, which is the very text that was given while nothing in it differs, and the names that differ. */
   async written() {
     const xml = await this.serialised();
     return {
-      xml: xml === this.untouched ? this.given.xml : this.remainder.addedTo(xml),
-      names: this.names.changes(this.modeler.getDefinitions()),
+      content: xml === this.untouched ? this.given.content : this.remainder.addedTo(xml),
+      texts: this.names.changes(this.modeler.getDefinitions()),
     };
   }
 
@@ -184,8 +190,7 @@ export class Board {
     this.resizes?.disconnect();
     this.titles.disconnect();
     this.tools.endSimulation();
-    this.modeler?.destroy();
-    this.modeler = undefined;
+    this.modeler.destroy();
   }
 }
 

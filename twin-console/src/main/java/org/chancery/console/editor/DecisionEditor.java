@@ -1,14 +1,13 @@
 package org.chancery.console.editor;
 
-import com.vaadin.flow.component.dependency.JsModule;
 import com.vaadin.flow.component.dependency.NpmPackage;
+import java.util.Map;
 import org.chancery.engine.ModelFiles;
 
 /** A DMN file in dmn-js: its diagram, its tables and its formulas. */
 @NpmPackage(value = "dmn-js", version = "17.10.2")
 @NpmPackage(value = "camunda-dmn-moddle", version = "1.3.1")
-@JsModule("./editor/chancery-file-editors.js")
-final class DecisionEditor extends ScriptedEditor {
+final class DecisionEditor extends FileEditor {
 
     private static final long serialVersionUID = 1;
 
@@ -17,7 +16,7 @@ final class DecisionEditor extends ScriptedEditor {
     }
 
     @Override
-    TextPair texts(ModelFiles files, String file) {
-        return TextPair.NONE;
+    Kit kit(ModelFiles files, String file) {
+        return kit(TextPair.NONE, Map.of());
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.console.editor;
 
-import com.vaadin.flow.component.dependency.JsModule;
 import com.vaadin.flow.component.dependency.NpmPackage;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -11,8 +10,7 @@ import org.chancery.engine.ModelFiles;
 
 /** A form in the editor of form-js. The words of its fields go into the texts of the process that uses it. */
 @NpmPackage(value = "@bpmn-io/form-js-editor", version = "1.23.0")
-@JsModule("./editor/chancery-file-editors.js")
-final class FormEditor extends ScriptedEditor {
+final class FormEditor extends FileEditor {
 
     private static final long serialVersionUID = 1;
     private static final Pattern SUBJECT = Pattern.compile("\"subject\"\\s*:\\s*\"(?!each\")(\\w{1,64})\"");
@@ -22,12 +20,11 @@ final class FormEditor extends ScriptedEditor {
     }
 
     @Override
-    TextPair texts(ModelFiles files, String file) {
-        return TextPair.ofForm(files, file);
+    Kit kit(ModelFiles files, String file) {
+        return kit(TextPair.ofForm(files, file), offers(files));
     }
 
-    @Override
-    Map<String, Object> kit(ModelFiles files) {
+    private Map<String, Object> offers(ModelFiles files) {
         return Map.of(
                 "sayings",
                 ProcessKit.texts("org.chancery.console.messages", "form.", language()),

@@ -1,11 +1,10 @@
 package org.chancery.console.editor;
 
-import com.vaadin.flow.component.dependency.JsModule;
+import java.util.Map;
 import org.chancery.engine.ModelFiles;
 
 /** A file of texts, beside that of the other language. */
-@JsModule("./editor/chancery-file-editors.js")
-final class TextsEditor extends ScriptedEditor {
+final class TextsEditor extends FileEditor {
 
     private static final long serialVersionUID = 1;
 
@@ -14,7 +13,7 @@ final class TextsEditor extends ScriptedEditor {
     }
 
     @Override
-    TextPair texts(ModelFiles files, String file) {
-        return TextPair.of(files, file);
+    Kit kit(ModelFiles files, String file) {
+        return kit(TextPair.of(files, file), Map.of());
     }
 }
