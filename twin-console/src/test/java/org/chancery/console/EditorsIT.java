@@ -4,10 +4,12 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.chancery.console.workbench.Tab;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Checks;
@@ -105,10 +107,30 @@ class EditorsIT {
         page.locator("#texts-missing").check();
         assertThat(page.locator(".texts-sheet tbody th")).hasText(new String[] {"help.website"});
         gallery.look(page, "edit-texts", "zh-CN");
-        page.locator("[data-key='help.website'] [lang='en']").fill("If it has one");
+        whileTheServerIsOutOfReach(page, () -> {
+            page.locator("[data-key='help.website'] [lang='en']").fill("If it has one");
+            page.keyboard().press("Control+s");
+            assertThat(page.locator("#save-state .saving")).isVisible();
+        });
         Editing.open(page, TABLE);
         assertThat(files().texts().get(ENGLISH)).contains("\nhelp.website=If it has one\n");
         assertThat(files().texts().get(CHINESE)).contains("\nhelp.website=没有可不填\n");
+    }
+
+    private static void whileTheServerIsOutOfReach(Page page, Runnable act) {
+        List<Route> held = new ArrayList<>();
+        AtomicBoolean holding = new AtomicBoolean(true);
+        page.route(url -> url.contains("v-r=uidl"), request -> {
+            if (holding.get()) {
+                held.add(request);
+            } else {
+                request.resume();
+            }
+        });
+        act.run();
+        page.waitForCondition(() -> !held.isEmpty());
+        holding.set(false);
+        held.forEach(Route::resume);
     }
 
     private void lookOn(Page colleague) {

@@ -53,6 +53,13 @@ record Modeler(Page page) {
         assertThat(shape(element)).hasCount(1);
     }
 
+    /** From one of our templates, after the selected step; it keeps the template's name, and is selected. */
+    void addStep(String template) {
+        page.locator("[data-tool=step]").click();
+        page.locator("[data-id='org.chancery." + template + "']").click();
+        page.keyboard().press("Enter");
+    }
+
     /** A field of the selected element: {@code name}, {@code condition}, {@code office-targetDuration}, … */
     Locator property(String name) {
         return page.locator(".process-properties [name='" + name + "']");

@@ -152,9 +152,7 @@ class ModelerIT {
 
     private void aStepFromATemplateIsCheckedAndCommentedOn(Modeler modeler) {
         Page page = modeler.page();
-        page.locator("[data-tool=step]").click();
-        page.locator("[data-id='org.chancery.notify']").click();
-        page.keyboard().press("Enter");
+        modeler.addStep("notify");
         modeler.property("otherName").fill("Tell them");
         String step = modeler.property("id").inputValue();
         page.locator(".process-properties select:has([value=GRANTED])").selectOption("GRANTED");
@@ -222,10 +220,24 @@ class ModelerIT {
         page.locator("#add-file").click();
         modeler.awaitFile("est-appeal.bpmn");
         assertThat(saved("est.bpmn")).contains("临走所写");
+        aNewProcessGetsAClockAndADecision(modeler);
         page.locator("#edit-remove > summary").click();
         page.locator("#remove-file").click();
         modeler.awaitFile("est.bpmn");
         assertThat(saved("est-appeal.bpmn")).isNull();
+    }
+
+    private void aNewProcessGetsAClockAndADecision(Modeler modeler) {
+        modeler.shape("est-appeal-begun").click();
+        modeler.addStep("clock");
+        modeler.property("office-office").selectOption("tax");
+        modeler.addStep("decide");
+        modeler.page().locator(".process-properties select:has([value=est-invoice-quota])").first()
+                .selectOption("est-invoice-quota");
+        modeler.save();
+        assertThat(saved("est-appeal.bpmn"))
+                .contains("name=\"office\" value=\"tax\"", "decisionRef=\"est-invoice-quota\"")
+                .contains("decisionRefBinding=\"deployment\"", "historyTimeToLive=");
     }
 
     private void anAuditorOnlyReads() {
@@ -237,7 +249,8 @@ class ModelerIT {
         int revision = drafts.draft(analyst, draft).revision();
         reader.page().evaluate("""
                 document.querySelector('chancery-process-editor').$server
-                  .changed(1, JSON.stringify({ xml: 'forged', names: { mine: {}, other: {} } }))""");
+                  .changed(1, JSON.stringify({ content: 'forged' }))""");
+        reader.awaitState("read-only");
         assertThat(drafts.draft(analyst, draft).revision()).isEqualTo(revision);
         gallery.look(reader.page(), "edit-reader", "en");
     }

@@ -2,7 +2,9 @@ package org.chancery.console.access;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Names to show for the pseudonyms that the engine and the ledger hold. An account outlives the erasure of its person,
@@ -29,6 +31,13 @@ public final class People {
     /** Key of the text that stands where there is no name. */
     public String unnamed(String personId) {
         return erased.test(personId) ? "person.erased" : "person.unnamed";
+    }
+
+    /** The candidate groups that have somebody with an account. */
+    public Set<String> departments() {
+        return accounts.all().stream()
+                .flatMap(account -> account.groups().stream())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     public static Optional<String> name(Account account, Locale locale) {

@@ -100,7 +100,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
 
     private void openAnother() {
         frame.removeAll();
-        editor = Editors.of(shown.file()).orElse(null);
+        editor = Editors.of(shown.file(), bench.people()).orElse(null);
         if (editor == null) {
             Paragraph none = new Paragraph(t("edit.no-editor"));
             none.addClassName("empty");

@@ -1,23 +1,23 @@
 package org.chancery.console.editor;
 
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import org.chancery.console.access.People;
 
 /** Which editor a file gets. */
 final class Editors {
 
-    private static final Map<String, Supplier<FileEditor>> BY_SUFFIX = Map.ofEntries(
-            Map.entry(".bpmn", ProcessEditor::new),
-            Map.entry(".dmn", DecisionEditor::new),
-            Map.entry(".form", FormEditor::new),
-            Map.entry(".properties", TextsEditor::new));
-
     private Editors() {}
 
     /** A new one. */
-    static Optional<FileEditor> of(String file) {
-        return Optional.ofNullable(BY_SUFFIX.get(suffix(file))).map(Supplier::get);
+    static Optional<FileEditor> of(String file, People people) {
+        return Optional.ofNullable(
+                switch (suffix(file)) {
+                    case ".bpmn" -> new ProcessEditor(people.departments());
+                    case ".dmn" -> new DecisionEditor();
+                    case ".form" -> new FormEditor();
+                    case ".properties" -> new TextsEditor();
+                    default -> null;
+                });
     }
 
     /** With its dot. */

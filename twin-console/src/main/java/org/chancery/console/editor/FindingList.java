@@ -35,6 +35,11 @@ class FindingList extends RemarkList {
     private String file = "";
     private boolean busy;
 
+    /** The last that was found, which holds for all files of its revision. */
+    private transient Checked last;
+
+    private record Checked(ModelFiles files, Verdict verdict) {}
+
     FindingList(Bench bench, Consumer<String> select, Runnable found) {
         super("edit-findings", select);
         this.bench = bench;
@@ -54,7 +59,13 @@ class FindingList extends RemarkList {
         open = draft;
         file = shown;
         getElement().setAttribute("aria-busy", "true");
-        if (!busy) {
+        if (busy) {
+            return;
+        }
+        if (last != null && last.files().equals(open.files())) {
+            show(last.verdict());
+            settled();
+        } else {
             begin(UI.getCurrent(), open.actor(), open.files());
         }
     }
@@ -67,9 +78,8 @@ class FindingList extends RemarkList {
                 page.access(() -> {
                     busy = false;
                     if (files.equals(open.files())) {
-                        getElement().removeAttribute("aria-busy");
                         showing.run();
-                        found.run();
+                        settled();
                     } else if (isAttached()) {
                         begin(page, actor, open.files());
                     }
@@ -80,10 +90,18 @@ class FindingList extends RemarkList {
         });
     }
 
+    private void settled() {
+        getElement().removeAttribute("aria-busy");
+        found.run();
+    }
+
     private Runnable checked(Actor actor, ModelFiles files) {
         try {
             Verdict verdict = bench.workbench().checks().of(actor, files);
-            return () -> show(verdict);
+            return () -> {
+                last = new Checked(files, verdict);
+                show(verdict);
+            };
         } catch (RuntimeException e) {
             EngineException refusal = e instanceof EngineException own ? own : new EngineException.Failed("checks", e);
             return () -> {

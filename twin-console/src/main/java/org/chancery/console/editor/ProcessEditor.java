@@ -3,6 +3,7 @@ package org.chancery.console.editor;
 import com.vaadin.flow.component.dependency.NpmPackage;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.chancery.engine.ModelFiles;
 
 /** A BPMN file in the modeler of bpmn-js. It changes the names of elements in the process's texts along with it. */
@@ -19,14 +20,18 @@ final class ProcessEditor extends FileEditor {
 
     private static final long serialVersionUID = 1;
 
-    ProcessEditor() {
+    private final transient Set<String> staffed;
+
+    /** @param staffed the departments that have accounts */
+    ProcessEditor(Set<String> staffed) {
         super("process");
+        this.staffed = staffed;
     }
 
     @Override
     Kit kit(ModelFiles files, String file) {
         ElementNames names = new ElementNames(files, file, language());
-        Map<String, Object> given = new HashMap<>(ProcessKit.of(files, language()));
+        Map<String, Object> given = new HashMap<>(ProcessKit.of(files, staffed, language()));
         names.all().ifPresent(all -> given.put("names", all));
         return new Kit(
                 given,

@@ -7,8 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ResourceBundle;
+import java.util.Set;
 import java.util.TreeMap;
-import org.chancery.console.shell.Texts;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.chancery.engine.Cases;
 import org.chancery.engine.ModelFiles;
 import tools.jackson.databind.JsonNode;
@@ -19,14 +21,13 @@ final class ProcessKit {
 
     private static final JsonNode TEMPLATES = json("element-templates.json");
     private static final JsonNode PROPERTIES = json("extension-properties.json");
+    private static final Pattern ASKED = Pattern.compile(":candidateGroups=[\"']([\\w-]{1,40})[\"']");
 
     private ProcessKit() {}
 
-    static Map<String, Object> of(ModelFiles files, Locale locale) {
-        Locale language = locale.getLanguage().equals("en") ? Texts.ENGLISH : Texts.CHINESE;
+    /** @param staffed the departments that have accounts */
+    static Map<String, Object> of(ModelFiles files, Set<String> staffed, Locale language) {
         Map<String, String> words = texts("org.chancery.console.editor.process", "", language);
-        Map<String, String> departments = texts("org.chancery.console.messages", "org.", language);
-        departments.remove("public");
         Map<String, String> statusTexts = texts("org.chancery.console.messages", "status.", language);
         Map<String, String> statuses = new LinkedHashMap<>();
         for (Cases.Status status : Cases.Status.values()) {
@@ -36,7 +37,7 @@ final class ProcessKit {
                 "forms", Declared.forms(files),
                 "decisions", Declared.in(files.ending(".dmn").values(), "decision"),
                 "processes", Declared.in(files.ending(".bpmn").values(), "process"),
-                "departments", departments,
+                "departments", departments(files, staffed, language),
                 "statuses", statuses,
                 "yesOrNo", new TreeMap<>(Map.of("true", words.get("own.yes"), "false", words.get("own.no"))));
         return Map.of(
@@ -45,6 +46,17 @@ final class ProcessKit {
                 "templates", TEMPLATES,
                 "properties", PROPERTIES,
                 "offers", offers);
+    }
+
+    /** Those that have a name here, or accounts, or a task in the draft. */
+    private static Map<String, String> departments(ModelFiles files, Set<String> staffed, Locale language) {
+        Map<String, String> departments = texts("org.chancery.console.messages", "org.", language);
+        departments.remove("public");
+        Stream<String> asked = files.ending(".bpmn").values().stream()
+                .flatMap(process -> ASKED.matcher(process).results())
+                .map(found -> found.group(1));
+        Stream.concat(staffed.stream(), asked).forEach(code -> departments.putIfAbsent(code, code));
+        return departments;
     }
 
     /** Those whose keys begin so, by the rest of their keys. */

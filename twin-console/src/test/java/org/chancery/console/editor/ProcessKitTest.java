@@ -21,13 +21,21 @@ class ProcessKitTest {
 
     private static final ModelFiles FILES = ModelFiles.of(NewFile.FORM.files("asks"))
             .with(NewFile.DECISION.files("decides"))
-            .with(Map.of("broken.dmn", "<!DOCTYPE a><a", "broken.form", "{"));
+            .with(Map.of("broken.dmn", "<!DOCTYPE a><a", "broken.form", "{"))
+            .with(Map.of("p.bpmn", "<userTask c:candidateGroups='parks'/><userTask c:candidateGroups='${who}'/>"));
 
     @Test
     void whatTheDraftDeclaresIsOfferedThoughOtherFilesAreBroken() {
         JsonNode offers = kit(Locale.ENGLISH).get("offers");
         assertThat(offers.get("forms").propertyNames()).containsExactly("asks");
         assertThat(offers.get("decisions").propertyNames()).containsExactly("decides");
+    }
+
+    @Test
+    void departmentsThatHaveAccountsOrTasksAreOfferedThoughTheyHaveNoName() {
+        JsonNode departments = kit(Locale.ENGLISH).at("/offers/departments");
+        assertThat(departments.propertyNames()).contains("water", "parks").doesNotContain("public", "${who}");
+        assertThat(departments.get("tax").asString()).isEqualTo("Taxation");
     }
 
     @Test
@@ -38,6 +46,7 @@ class ProcessKitTest {
             kit.get("templates").forEach(template -> named.add(template.get("name").asString()));
             kit.get("properties").forEach(one -> named.add("property." + one.get("name").asString()));
             named.addAll(inScripts());
+            named.add("unreadable");
             assertThat(kit.get("words").propertyNames()).containsAll(named);
             assertThat(kit.get("offers").propertyNames()).containsAll(kit.findValuesAsString("choices"));
         }
@@ -61,6 +70,6 @@ class ProcessKitTest {
     }
 
     private static JsonNode kit(Locale language) {
-        return JsonMapper.shared().valueToTree(ProcessKit.of(FILES, language));
+        return JsonMapper.shared().valueToTree(ProcessKit.of(FILES, Set.of("tax", "water"), language));
     }
 }
