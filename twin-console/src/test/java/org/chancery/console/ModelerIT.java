@@ -268,6 +268,7 @@ class ModelerIT {
         assertThat(models).containsKeys("foreign.bpmn", "est.bpmn");
         Map<String, String> files = new TreeMap<>(models);
         files.put("long.bpmn", LongProcess.of(500));
+        files.put("torn.bpmn", "<definitions><process");
         draft = drafts.create(analyst, "foreign", "round trip", files);
         Modeler modeler = new Modeler(office.person("analyst"));
         modeler.open(draft, "foreign.bpmn", "");
@@ -279,6 +280,8 @@ class ModelerIT {
             softly.assertThat(differences).as(file).singleElement().asString().matches(".* @exporter: .* → round trip");
         });
         softly.assertAll();
+        Editing.open(modeler.page(), "torn.bpmn");
+        assertThat(modeler.page().locator(".file-editor [role=alert]")).containsText("文件保持原样");
 
         timed("500 tasks and 499 flows are interactive", () -> modeler.open(draft, "long.bpmn", "t262"));
         timed("one of them is dragged", () -> modeler.drag("t262", 0, 40));
