@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.Backtests.Assumption;
 import org.chancery.engine.Backtests.Reason;
-import org.chancery.engine.Cases.Status;
 import org.chancery.engine.Limits;
 import org.chancery.engine.backtest.Effect.Assigned;
 import org.chancery.engine.conformance.Node;
+import org.chancery.engine.model.Template;
 
 /** What people, workers and works answer in a trial: what they answered in the case, or else what can be assumed. */
 final class Answers {
@@ -86,40 +86,39 @@ final class Answers {
         }
         List<Effect> effects = new ArrayList<>(
                 visit.isPresent() ? again(node, visit.get(), now) : unknown(detail.answers().stream()));
-        try {
-            switch (detail.work()) {
-                case "notify" -> {
-                    effects.removeIf(Effect.Stated.class::isInstance);
-                    effects.add(new Effect.Stated(Status.valueOf(detail.property("status"))));
-                }
-                case "startLegalClock" -> {
-                    effects.removeIf(Effect.ClockStarted.class::isInstance);
-                    if (course.clocks.ran.isEmpty()) { // a case that comes here again gains no time
-                        effects.addAll(0, unknown(Stream.of("calendarProvisional")));
-                        effects.add(new Effect.ClockStarted(days(detail, "promised"), days(detail, "statutory")));
-                    }
-                }
-                case "issue" -> {
-                    if (visit.isEmpty() || !own.detail(node).properties().equals(detail.properties())) {
-                        return unknown(Stream.of(detail.property("numberIn")));
-                    }
-                }
-                case "", "sendMessage" -> {}
-                default -> {
-                    if (visit.isEmpty()) {
-                        return asInOtherCases(node, detail);
-                    }
-                    requireSameGrounds(node, visit.get());
-                }
+        if (Template.WORKS.contains(detail.work())) {
+            return byTemplate(node, visit.isPresent(), effects);
+        }
+        if (detail.programmed()) {
+            if (visit.isEmpty()) {
+                return asInOtherCases(node, detail);
             }
-        } catch (IllegalArgumentException noSuchStatusOrPeriod) {
-            throw new Undecided(Reason.STUCK, node.id());
+            requireSameGrounds(node, visit.get());
         }
         return effects;
     }
 
-    private static Limits.Days days(Detail detail, String property) {
-        return Limits.Days.working(Integer.parseInt(detail.property(property)));
+    /** @param effects what the records tell of the visit, if the case {@code had} it */
+    private List<Effect> byTemplate(Node node, boolean had, List<Effect> effects) {
+        switch (course.plan.template(node).orElseThrow(() -> new Undecided(Reason.STUCK, node.id()))) {
+            case Template.Notify notify -> {
+                effects.removeIf(Effect.Stated.class::isInstance);
+                effects.add(new Effect.Stated(notify.status()));
+            }
+            case Template.StartClock(Limits limits) -> {
+                effects.removeIf(Effect.ClockStarted.class::isInstance);
+                if (course.clocks.ran.isEmpty()) { // a case that comes here again gains no time
+                    effects.addAll(0, unknown(Stream.of("calendarProvisional")));
+                    effects.add(new Effect.ClockStarted(limits.promised(), limits.statutory(), false));
+                }
+            }
+            case Template.Issue issue -> {
+                if (!had || !own.template(node).equals(Optional.of(issue))) {
+                    return unknown(Stream.of(issue.numberIn()));
+                }
+            }
+        }
+        return effects;
     }
 
     private List<Effect> again(Node node, Past.Visit visit, Instant now) {

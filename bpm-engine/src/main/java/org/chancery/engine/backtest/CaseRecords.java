@@ -23,7 +23,7 @@ public record CaseRecords(byte[] salt, String pseudonym, List<Long> leaves) {
     List<Told> read(Ledger ledger, Function<Leaf, Optional<PrivatePart>> opening) {
         return leaves.stream()
                 .map(ledger::leaf)
-                .flatMap(leaf -> Told.in(leaf, opening.apply(leaf), salt, pseudonym).stream())
+                .flatMap(leaf -> Told.in(leaf, opening, salt, pseudonym).stream())
                 .toList();
     }
 }

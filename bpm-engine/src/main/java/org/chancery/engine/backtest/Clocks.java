@@ -45,10 +45,14 @@ final class Clocks {
     /** @param act a pause, its end, or an extension */
     Effect.Dated apply(Told act) {
         Effect.ClockStarted running = limits.orElseThrow(Clocks::uncounted);
+        if (!running.movable()) { // the engine would have refused it
+            return ran.getLast().dates();
+        }
         if (act.type().equals("clock-extended")) {
             Limits.Days statutory = running.statutory();
             int days = Math.min(statutory.count() + Past.days(act, "extension").count(), Limits.MOST_DAYS);
-            limits = Optional.of(new Effect.ClockStarted(running.promised(), new Limits.Days(days, statutory.kind())));
+            limits = Optional.of(
+                    new Effect.ClockStarted(running.promised(), new Limits.Days(days, statutory.kind()), true));
         } else {
             if (act.type().equals("clock-resumed") && pauses.isEmpty()) {
                 throw uncounted();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.chancery.engine.Backtests.Assumption;
 import org.chancery.engine.Backtests.Doubt;
 import org.chancery.engine.Cases.Status;
@@ -22,6 +23,9 @@ final class Course {
     final Map<String, Integer> steps = new TreeMap<>();
     /** How often each flow was taken from a gateway that {@linkplain #chooses chooses}. */
     final Map<String, Integer> branches = new TreeMap<>();
+
+    /** By element, what a work of Java or a worker could read there each time. */
+    final Map<String, List<Map<String, Effect.Assigned>>> handed = new TreeMap<>();
 
     final List<Decided> decisions = new ArrayList<>();
     final Set<Assumption> assumed = new HashSet<>();
@@ -46,6 +50,18 @@ final class Course {
 
     static boolean chooses(Node node) {
         return node.is(Node.Kind.EXCLUSIVE, Node.Kind.INCLUSIVE) && node.out().size() > 1;
+    }
+
+    /** An element at which a work of Java or a worker misses a value that it had in the other course, or gets another. */
+    Optional<String> handedOtherwise(Course other) {
+        return other.handed.keySet().stream()
+                .filter(element -> {
+                    var then = other.handed.get(element);
+                    var now = handed.getOrDefault(element, List.of());
+                    return IntStream.range(0, Math.min(then.size(), now.size()))
+                            .anyMatch(nth -> !now.get(nth).entrySet().containsAll(then.get(nth).entrySet()));
+                })
+                .findFirst();
     }
 
     /** Whether the records tell of the same steps, branches, decisions, status and deadlines. */

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.conformance.Expression;
+import org.chancery.engine.model.Template;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
 /**
@@ -24,6 +25,7 @@ import org.operaton.bpm.model.xml.instance.DomElement;
  * @param question the same for two elements whose answers can stand for each other
  * @param asks whether it waits for a person, a worker or a message
  * @param listens whether works run as its listeners
+ * @param external whether a worker does it
  * @param answers the variables that its form, its worker or its message sets
  * @param timer {@code timeDate}, {@code timeDuration}, {@code timeCycle} or empty
  * @param watched the only variable whose changes its condition heeds; empty for all
@@ -33,8 +35,8 @@ record Detail(
         String question,
         boolean asks,
         boolean listens,
+        boolean external,
         Set<String> answers,
-        Map<String, String> properties,
         Map<String, Expression> inputs,
         Map<String, Expression> outputs,
         String timer,
@@ -71,8 +73,8 @@ record Detail(
                 question,
                 !topic.isEmpty() || Set.of("userTask", "receiveTask").contains(at.getLocalName()),
                 !listeners.isEmpty(),
+                !topic.isEmpty(),
                 answers,
-                properties,
                 mappings(at, "inputParameter"),
                 mappings(at, "outputParameter"),
                 Stream.of("timeDate", "timeDuration", "timeCycle")
@@ -95,7 +97,8 @@ record Detail(
         return mappings;
     }
 
-    String property(String name) {
-        return properties.getOrDefault(name, "");
+    /** Whether it calls a work of Java, of which nothing is known but what it did in the cases. */
+    boolean programmed() {
+        return !work.isEmpty() && !work.equals("sendMessage") && !Template.WORKS.contains(work);
     }
 }

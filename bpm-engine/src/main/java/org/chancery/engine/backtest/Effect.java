@@ -18,7 +18,8 @@ sealed interface Effect {
         }
     }
 
-    record ClockStarted(Limits.Days promised, Limits.Days statutory) implements Effect {}
+    /** @param movable whether it may be paused or extended; the template's may not */
+    record ClockStarted(Limits.Days promised, Limits.Days statutory, boolean movable) implements Effect {}
 
     /** Dates alone, without the limits from which they follow. */
     record Dated(Instant promised, Instant statutory) implements Effect {}

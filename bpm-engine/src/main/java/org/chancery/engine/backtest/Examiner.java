@@ -67,8 +67,10 @@ final class Examiner {
         Comparison both =
                 new Comparison(before, after, own.model().publicFacts(), past.whole.begin.at(), setting.now());
         Optional<Doubt> doubt = after.doubt;
-        if (doubt.isEmpty() && !past.hasEnded() && both.differences().isEmpty()) {
-            doubt = Optional.of(new Doubt(Reason.OPEN, "", ""));
+        if (doubt.isEmpty() && both.differences().isEmpty()) {
+            doubt = after.handedOtherwise(before)
+                    .map(element -> new Doubt(Reason.UNKNOWN_WORK, element, ""))
+                    .or(() -> past.hasEnded() ? Optional.empty() : Optional.of(new Doubt(Reason.OPEN, "", "")));
         }
         Verdict verdict = doubt.isPresent() ? Verdict.UNDECIDED : past.hasEnded() ? both.verdict() : Verdict.CHANGED;
         return new Tried(

@@ -108,7 +108,7 @@ final class Past {
                 status = Status.valueOf(told.fact("status"));
                 add(new Effect.Stated(status));
             }
-            case "clock-started" -> add(new Effect.ClockStarted(days(told, "promised"), days(told, "statutory")));
+            case "clock-started" -> add(new Effect.ClockStarted(days(told, "promised"), days(told, "statutory"), true));
             case "deadlines" -> {
                 dates = Optional.of(new Effect.Dated(
                         Instant.parse(told.fact("promised")), Instant.parse(told.fact("statutory"))));

@@ -22,6 +22,7 @@ import org.chancery.engine.conformance.ProcessModel;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.model.Template;
 import org.operaton.bpm.model.xml.ModelException;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
@@ -36,7 +37,7 @@ final class Plan {
 
     private final Map<String, Set<String>> forms = new HashMap<>();
     private final Map<String, Detail> details = new HashMap<>();
-    private final Map<String, Duration> targets = new HashMap<>();
+    private final Map<String, ModelStep> steps = new HashMap<>();
     private final Map<String, Set<String>> upstream = new HashMap<>();
     private final Map<String, List<Node>> within;
     private final Map<String, List<Node>> boundaries;
@@ -73,11 +74,11 @@ final class Plan {
 
     private void process(String service, String name, String text) {
         // first by the reader of deployments, which bounds how deep a file may be
-        List<ModelStep> steps = read(name, () -> ModelStep.of(text, service));
-        if (steps.isEmpty()) {
+        List<ModelStep> found = read(name, () -> ModelStep.of(text, service));
+        if (found.isEmpty()) {
             return;
         }
-        steps.forEach(step -> step.target().ifPresent(target -> targets.put(step.id(), target)));
+        found.forEach(step -> steps.put(step.id(), step));
         DomElement root = read(name, () -> ModelReader.root(utf8(text)));
         model = read(name, () -> ModelReader.read(root)).get(service);
         Dom.children(root, "process")
@@ -134,7 +135,12 @@ final class Plan {
     }
 
     Optional<Duration> target(Node node) {
-        return Optional.ofNullable(targets.get(node.id()));
+        return Optional.ofNullable(steps.get(node.id())).flatMap(ModelStep::target);
+    }
+
+    /** As a deployment reads it. */
+    Optional<Template> template(Node node) {
+        return Optional.ofNullable(steps.get(node.id())).flatMap(ModelStep::template);
     }
 
     List<Node> within(Node scope) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.CommittedValues;
@@ -33,8 +34,9 @@ record Told(long leaf, Instant at, int version, JsonNode members, Map<String, St
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
 
     /** Those of a leaf that are about the case with this salt and pseudonym. */
-    static List<Told> in(Leaf leaf, Optional<PrivatePart> part, byte[] salt, String pseudonym) {
+    static List<Told> in(Leaf leaf, Function<Leaf, Optional<PrivatePart>> opening, byte[] salt, String pseudonym) {
         JsonNode record = json(leaf.publicPart());
+        Optional<PrivatePart> part = tellsAll(record) ? Optional.empty() : opening.apply(leaf);
         Leaf whole = part.filter(found -> found.details().length > 0)
                 .map(found -> withTransitions(leaf, found.details()))
                 .orElse(leaf);
@@ -57,6 +59,20 @@ record Told(long leaf, Instant at, int version, JsonNode members, Map<String, St
             }
         }
         return told;
+    }
+
+    /** Whether its private part would add nothing: no transitions, no value, and no variable that may be a date. */
+    private static boolean tellsAll(JsonNode record) {
+        return !record.has("transitionsHash")
+                && record.path("transitions")
+                        .valueStream()
+                        .noneMatch(one -> one.has("set")
+                                || one.path("type").asText().equals("variable")
+                                        && one.path("facts").valueStream().anyMatch(Told::mayBeDate));
+    }
+
+    private static boolean mayBeDate(JsonNode value) {
+        return value.asText().endsWith("Z");
     }
 
     /** As it would be, had its transitions not been too long for the public part. */

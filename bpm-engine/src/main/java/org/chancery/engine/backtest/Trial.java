@@ -145,7 +145,13 @@ final class Trial {
     }
 
     private void perform(Token token) {
-        if (plan.detail(token.node).asks()) {
+        Detail detail = plan.detail(token.node);
+        if (detail.programmed() || detail.external()) {
+            var visible = token.variables.visible();
+            computer.spend(visible.size(), token.node.id());
+            course.handed.computeIfAbsent(token.node.id(), id -> new ArrayList<>()).add(visible);
+        }
+        if (detail.asks()) {
             waiting.ask(token, () -> complete(token));
         } else {
             complete(token);

@@ -51,6 +51,13 @@ final class Variables {
         return found == null ? null : found.value();
     }
 
+    /** All that can be read from here. It does not count as reading them: they may be compared, and never shown. */
+    Map<String, Effect.Assigned> visible() {
+        Map<String, Effect.Assigned> all = outer.map(Variables::visible).orElseGet(HashMap::new);
+        all.putAll(own);
+        return all;
+    }
+
     private Variables holder(String name) {
         Variables at = this;
         while (!at.own.containsKey(name) && at.outer.isPresent()) {

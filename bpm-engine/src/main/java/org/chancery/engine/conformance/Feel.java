@@ -128,7 +128,7 @@ public final class Feel {
     private static boolean isShort(Object value) {
         return value == null
                 || value instanceof Boolean
-                || (value instanceof Number || value instanceof String)
+                || (value instanceof Number || value instanceof String || value instanceof List)
                         && value.toString().length() <= SHORT;
     }
 

@@ -14,8 +14,9 @@ import org.w3c.dom.Element;
  *
  * @param kind the name of its element, e.g. {@code userTask}
  * @param target how long it should take at most
+ * @param template the work of a template that it calls; empty also if that is set up wrongly
  */
-public record ModelStep(String id, String name, String kind, Optional<Duration> target) {
+public record ModelStep(String id, String name, String kind, Optional<Duration> target, Optional<Template> template) {
 
     /** Extension property of a step: days, hours, minutes and seconds as ISO 8601 writes them, e.g. {@code PT4H}. */
     static final String TARGET = "targetDuration";
@@ -35,7 +36,8 @@ public record ModelStep(String id, String name, String kind, Optional<Duration> 
                             at.getAttribute("id"),
                             at.getAttribute("name"),
                             at.getLocalName(),
-                            Bpmn.property(at, TARGET).flatMap(ModelStep::target)))
+                            Bpmn.property(at, TARGET).flatMap(ModelStep::target),
+                            TemplateRule.at(at)))
                     .toList();
         } catch (ModelFile.Unreadable e) {
             throw new EngineException.Failed("deployed model cannot be read: " + processKey, e);

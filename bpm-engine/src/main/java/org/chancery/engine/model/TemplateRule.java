@@ -58,14 +58,17 @@ final class TemplateRule implements Rule {
     /** By the ids of their tasks; those that are set up wrongly are left out. */
     static Map<String, Template> of(Element process) {
         Map<String, Template> templates = new HashMap<>();
-        for (Element at : Bpmn.all(process).toList()) {
-            try {
-                read(at).ifPresent(template -> templates.put(at.getAttribute("id"), template));
-            } catch (Wrong refused) {
-                continue; // it is a finding
-            }
-        }
+        Bpmn.all(process).forEach(at -> at(at).ifPresent(template -> templates.put(at.getAttribute("id"), template)));
         return templates;
+    }
+
+    /** Empty also if it is set up wrongly, which is a finding. */
+    static Optional<Template> at(Element task) {
+        try {
+            return read(task);
+        } catch (Wrong refused) {
+            return Optional.empty();
+        }
     }
 
     /** The name of the work that an element calls. */

@@ -171,6 +171,26 @@ class BacktestsTest {
     }
 
     @Test
+    void aCaseIsNotUnchangedIfAWorkerWouldBeHandedOtherValues() {
+        String mappings = "<camunda:inputOutput>";
+        String setting = mappings + "<camunda:outputParameter name=\"%s\">1</camunda:outputParameter>";
+
+        assertThat(result(Subsidy.process(mappings, setting.formatted("amount"))).doubts())
+                .containsExactly(new Count<>(new Doubt(Reason.UNKNOWN_WORK, "pay", ""), 3));
+        ModelFiles notAsking = Subsidy.with(Subsidy.FILES, "apply.form", "," + Subsidy.field("number", "income"), "");
+        assertThat(result(notAsking).summary()).isEqualTo(new Summary(4, 0, 0, 0, 3));
+        assertThat(result(Subsidy.process(mappings, setting.formatted("novel"))).summary())
+                .isEqualTo(new Summary(4, 0, 0, 0, 0));
+    }
+
+    @Test
+    void aTemplateThatDeploymentRefusesIsNotPlayed() {
+        assertThat(result(Subsidy.process("\"2\"", "\"6\"")).doubts())
+                .as("more days promised than the law allows")
+                .containsExactly(new Count<>(new Doubt(Reason.STUCK, "clock", ""), 4));
+    }
+
+    @Test
     void aDraftCannotMakeAnAnalystSeeWhatIsWithheld() {
         ModelFiles prying = Subsidy.with(
                 Subsidy.table("\"fast\"", "income"), "subsidy.bpmn", "value=\"amount,", "value=\"income, amount,");
@@ -266,7 +286,7 @@ class BacktestsTest {
 
     @Test
     @org.junit.jupiter.api.Order(Integer.MAX_VALUE)
-    void aClockIsCountedAnewWithThePausesAndTheExtensionThatItHad() {
+    void aClockIsCountedAnewWithThePausesAndTheExtensionThatItHadIfItAllowsThem() {
         ModelFiles own = Subsidy.process("startLegalClock", "startOwnClock");
         office.deploy(own);
         Script usual = Script.of(1500, "good", 1);
@@ -281,15 +301,17 @@ class BacktestsTest {
         office.finish(number, usual);
         assertThat(office.backtest(own, filed).result().orElseThrow().summary()).isEqualTo(new Summary(1, 0, 0, 0, 0));
 
-        Run run = office.backtest(Subsidy.process("\"5\"", "\"4\""), filed);
-
+        // the same days by the template, which lets nobody pause or extend
+        Run run = office.backtest(Subsidy.FILES, filed);
         Instant closing = filed.plus(Duration.ofHours(8));
         assertThat(office.backtests().cases(ANALYST, run.id()))
                 .flatExtracting(Case::differences)
-                .containsExactly(new Difference(
-                        new Change(Kind.DEADLINE, "statutory"),
-                        closing.plus(Duration.ofDays(5 + 2 + 3)).toString(),
-                        closing.plus(Duration.ofDays(4 + 2 + 3)).toString()));
+                .contains(
+                        new Difference(
+                                new Change(Kind.DEADLINE, "statutory"),
+                                closing.plus(Duration.ofDays(5 + 2 + 3)).toString(),
+                                closing.plus(Duration.ofDays(5)).toString()),
+                        new Difference(new Change(Kind.LATE, "promised"), "kept", "missed"));
     }
 
     private static void refused(String code, Runnable act) {

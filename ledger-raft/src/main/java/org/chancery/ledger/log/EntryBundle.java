@@ -1,7 +1,8 @@
 package org.chancery.ledger.log;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.AbstractList;
+import java.util.Arrays;
 import java.util.List;
 
 /** A bundle of public parts, C2SP tlog-tiles "log entries": each after its length as big-endian u16. */
@@ -23,24 +24,35 @@ final class EntryBundle {
         return out.array();
     }
 
-    /** @throws MalformedAt if the bytes are not exactly {@link HashTree#WIDTH} entries */
+    /**
+     * @return a view that copies an entry when it is asked for: most readers want one of the 256
+     * @throws MalformedAt if the bytes are not exactly {@link HashTree#WIDTH} entries
+     */
     static List<byte[]> decode(byte[] bundle) throws MalformedAt {
         ByteBuffer in = ByteBuffer.wrap(bundle);
-        List<byte[]> entries = new ArrayList<>(HashTree.WIDTH);
+        int[] starts = new int[HashTree.WIDTH + 1];
+        int entries = 0;
         while (in.hasRemaining()) {
-            int start = in.position();
             int length = in.remaining() < 2 ? -1 : Short.toUnsignedInt(in.getShort());
-            if (length < 0 || length > in.remaining() || entries.size() == HashTree.WIDTH) {
-                throw new MalformedAt(start);
+            if (length < 0 || length > in.remaining() || entries == HashTree.WIDTH) {
+                throw new MalformedAt(starts[entries]);
             }
-            byte[] entry = new byte[length];
-            in.get(entry);
-            entries.add(entry);
+            starts[++entries] = in.position(in.position() + length).position();
         }
-        if (entries.size() != HashTree.WIDTH) {
+        if (entries != HashTree.WIDTH) {
             throw new MalformedAt(in.position());
         }
-        return entries;
+        return new AbstractList<>() {
+            @Override
+            public byte[] get(int place) {
+                return Arrays.copyOfRange(bundle, starts[place] + 2, starts[place + 1]);
+            }
+
+            @Override
+            public int size() {
+                return HashTree.WIDTH;
+            }
+        };
     }
 
     /** Says at which byte a bundle stops to make sense. */

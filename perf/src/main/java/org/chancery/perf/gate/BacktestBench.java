@@ -4,29 +4,40 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Backtests;
+import org.chancery.engine.Cases;
 import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.Rerun;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.perf.Machine;
 import org.chancery.processes.est.EstService;
 
-/** {@code bench backtest [CASES]}: how many whole cases of P01 a backtest tries in a second, on a ledger of three voters. */
+/**
+ * {@code bench backtest [CASES]}: how many whole cases of P01 a backtest tries in a second, on a ledger of three voters,
+ * and how many of a thousand of their decisions come out the same when they are re-run.
+ */
 public final class BacktestBench {
 
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
+    private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
     private static final String TABLE = "est-invoice-quota.dmn";
-    private static final int CLIENTS = 4;
+    private static final int CLIENTS = 8;
+    private static final int DECISIONS = 1_000;
 
     private BacktestBench() {}
 
@@ -37,7 +48,7 @@ public final class BacktestBench {
         try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine("bench.example/main", folder));
                 Engine engine = Variant.engine(folder.resolve("engine"), quorum.ledger(), quorum.personKeys())) {
             long began = System.nanoTime();
-            fill(new P01Load(engine.cases(), engine.tasks()), cases);
+            List<String> numbers = fill(new P01Load(engine.cases(), engine.tasks()), cases);
             System.out.printf("%d cases of %d records each made in %.0f s%n", cases, P01Load.TRANSACTIONS, since(began));
             ModelFiles inForce = engine.workbench().drafts().files(ANALYST, new Edition.Deployed(EstService.KEY, 1));
             ModelFiles stricter =
@@ -46,16 +57,23 @@ public final class BacktestBench {
             measure(backtests, "a threshold changed, first run", stricter, cases);
             measure(backtests, "unchanged", inForce, cases);
             measure(backtests, "a threshold changed", stricter, cases);
+            rerun(engine.cases(), numbers);
         }
     }
 
-    private static void fill(P01Load load, int cases) throws Exception {
+    /** @return the numbers of the cases */
+    private static List<String> fill(P01Load load, int cases) throws Exception {
+        AtomicInteger serials = new AtomicInteger();
+        Queue<String> numbers = new ConcurrentLinkedQueue<>();
         List<Callable<Void>> clients = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
             int client = i;
             clients.add(() -> {
-                for (int serial = client; serial < cases; serial += CLIENTS) {
-                    load.runOne(client, serial);
+                for (int serial = serials.incrementAndGet(); serial <= cases; serial = serials.incrementAndGet()) {
+                    numbers.add(make(load, client, serial));
+                    if (serial % 100 == 0) {
+                        System.out.printf("%d of %d cases made%n", serial, cases);
+                    }
                 }
                 return null;
             });
@@ -65,6 +83,35 @@ public final class BacktestBench {
                 client.get();
             }
         }
+        return List.copyOf(numbers);
+    }
+
+    /** Nobody looks into an inbox: making the cases takes far longer than what is measured. */
+    private static String make(P01Load load, int client, int serial) {
+        String number = load.file(client, serial);
+        for (int step = 0; step < P01Load.TASKS; step++) {
+            String task = load.findInCase(client, step, number);
+            load.claim(client, step, task);
+            load.complete(client, step, task, serial);
+        }
+        return number;
+    }
+
+    /** As an auditor would, record by record, until there are enough. */
+    private static void rerun(Cases cases, List<String> numbers) {
+        long began = System.nanoTime();
+        List<Rerun.Finding> found = new ArrayList<>();
+        for (int i = 0; i < numbers.size() && found.size() < DECISIONS; i++) {
+            String number = numbers.get(i);
+            cases.trail(AUDITOR, number).stream()
+                    .filter(step -> step.transition().equals("decision"))
+                    .map(Cases.Step::leaf)
+                    .distinct()
+                    .forEach(leaf -> cases.rerun(AUDITOR, number, leaf).forEach(one -> found.add(one.finding())));
+        }
+        System.out.printf(
+                "%d of %d past decisions re-run to the same result in %.1f s; findings: %s%n",
+                Collections.frequency(found, Rerun.Finding.SAME), found.size(), since(began), Set.copyOf(found));
     }
 
     private static void measure(Backtests backtests, String name, ModelFiles files, int cases)
