@@ -69,7 +69,8 @@ sealed interface Cell {
         }
 
         boolean contains(Value value) {
-            return low.map(end -> value.compareTo(end) >= (withLow ? 0 : 1)).orElse(true)
+            return Stream.concat(low.stream(), high.stream()).allMatch(end -> end.kind() == value.kind())
+                    && low.map(end -> value.compareTo(end) >= (withLow ? 0 : 1)).orElse(true)
                     && high.map(end -> value.compareTo(end) <= (withHigh ? 0 : -1)).orElse(true);
         }
     }

@@ -141,7 +141,6 @@ final class TableReader {
         return tests.spans().stream()
                 .filter(Cell.Span::listed)
                 .map(span -> span.low().orElseThrow())
-                .anyMatch(value -> among.constants().anyMatch(other -> other.kind() != value.kind())
-                        || among.negated() == among.spans().stream().anyMatch(span -> span.contains(value)));
+                .anyMatch(value -> among.negated() == among.spans().stream().anyMatch(span -> span.contains(value)));
     }
 }

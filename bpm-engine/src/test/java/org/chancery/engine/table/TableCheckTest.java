@@ -74,6 +74,12 @@ class TableCheckTest {
     }
 
     @Test
+    void aColumnWithoutATypeMayAllowValuesOfSeveralKinds() {
+        assertThat(codes("FIRST", "age;integer | fee;;\"waived\", >= 0", "< 18|\"waived\"", "< 60|5", "< 70|-1", "-|\"no\""))
+                .containsExactly("error r3 table.not-allowed", "error r4 table.not-allowed");
+    }
+
+    @Test
     void cellsAreFeelAndFitTheirColumn() {
         assertThat(codes("COLLECT", "kind;string;\"a\" | fee;integer;[0..9]", "-|1", "= \"a\"|1", "5|1", "\"b\"|1", "-|1.5", "-|10", "-|1 +", "-|-|1"))
                 .filteredOn(finding -> finding.startsWith("error"))
