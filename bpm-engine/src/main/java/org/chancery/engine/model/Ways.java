@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import java.util.stream.Collectors;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -110,9 +111,16 @@ final class Ways {
      * gateway go together only its conditions know, so it is given the benefit of the doubt.
      */
     private boolean leavesOpen(Element at, Set<Element> open) {
-        Stream<Element> next = ways(at).stream().filter(Way::instead).map(Way::to);
-        boolean forks = Bpmn.is(at, "parallelGateway") || Bpmn.is(at, "inclusiveGateway");
-        return isEnd(at) || (forks ? next.allMatch(open::contains) : next.anyMatch(open::contains));
+        boolean chooses = Bpmn.is(at, "exclusiveGateway") || Bpmn.is(at, "eventBasedGateway");
+        Map<Boolean, List<Element>> alone = ways(at).stream()
+                .filter(Way::instead)
+                .map(Way::to)
+                .collect(Collectors.partitioningBy(
+                        to -> chooses || Bpmn.is(to, "boundaryEvent") || Bpmn.is(to, "startEvent")));
+        List<Element> together = alone.get(false);
+        return isEnd(at)
+                || alone.get(true).stream().anyMatch(open::contains)
+                || !together.isEmpty() && open.containsAll(together);
     }
 
     private List<Way> ways(Element at) {

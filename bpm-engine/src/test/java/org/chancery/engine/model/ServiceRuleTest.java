@@ -61,6 +61,9 @@ class ServiceRuleTest {
         assertThat(faults("", "start clock both clerk grant end", "both review otherEnd"))
                 .as("one of parallel branches is enough")
                 .isEmpty();
+        assertThat(faults("", "start clock clerk grant end", "clerk review otherEnd"))
+                .as("two flows from a task are parallel too")
+                .isEmpty();
         assertThat(faults("", "start clock clerk either grant end", "either ask applicant clerk"))
                 .as("a loop")
                 .isEmpty();
