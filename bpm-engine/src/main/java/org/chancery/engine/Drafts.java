@@ -95,6 +95,18 @@ public interface Drafts {
     /** Those of a version, without scenarios, anybody of the office may read; a revision's, whoever may read drafts. */
     ModelFiles files(Actor actor, Edition edition);
 
+    /**
+     * What a draft began with: its base, and the scenarios that came with it, so that whoever drops one is seen to. No
+     * files for a new service.
+     */
+    default ModelFiles base(Actor actor, String draft) {
+        return draft(actor, draft)
+                .base()
+                .map(version -> files(actor, version)
+                        .with(files(actor, new Edition.Drafted(draft, 1)).ending(ModelFiles.SCENARIO)))
+                .orElse(ModelFiles.of(Map.of()));
+    }
+
     enum State {
         OPEN,
         /** It was approved: it is in force, or will be. */

@@ -37,10 +37,7 @@ public record Workbench(
      */
     public Enactments.Evidence evidence(Actor actor, Edition.Drafted revision) {
         ModelFiles files = drafts.files(actor, revision);
-        ModelFiles base = drafts.draft(actor, revision.draft())
-                .base()
-                .map(version -> drafts.files(actor, version))
-                .orElse(ModelFiles.of(Map.of()));
+        ModelFiles base = drafts.base(actor, revision.draft());
         Checks.Verdict verdict = checks.of(actor, files);
         boolean playable =
                 verdict.errors().isEmpty() && !files.ending(ModelFiles.SCENARIO).isEmpty();

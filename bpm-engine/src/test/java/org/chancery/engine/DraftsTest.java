@@ -151,6 +151,19 @@ class DraftsTest {
                 .isEmpty();
     }
 
+    @Test
+    void whoeverDropsAScenarioIsSeenTo() {
+        Map<String, String> proved = drafts.files(ANALYST, IN_FORCE).with(Map.of("fee.scenario", "")).texts();
+        id = drafts.create(ANALYST, "licence", "t", proved);
+        drafts.save(ANALYST, revision(1), Map.of(), Set.of("fee.scenario"));
+
+        assertThat(engine.workbench()
+                        .comparisons()
+                        .between(AUDITOR, drafts.base(AUDITOR, id), drafts.files(AUDITOR, revision(2))))
+                .extracting(Comparisons.Change::file)
+                .containsExactly("fee.scenario");
+    }
+
     private Drafted revision(int number) {
         return new Drafted(id, number);
     }

@@ -46,7 +46,7 @@ public final class OpenDraft {
 
     /** What it began with; no files for a new service. */
     public ModelFiles base() {
-        return draft.base().map(base -> drafts.files(actor, base)).orElse(ModelFiles.of(Map.of()));
+        return drafts.base(actor, id());
     }
 
     public boolean mayEdit() {
