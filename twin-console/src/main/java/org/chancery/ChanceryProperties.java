@@ -1,6 +1,5 @@
 package org.chancery;
 
-import com.vaadin.flow.component.html.H2;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;

@@ -1,8 +1,5 @@
 package org.chancery;
 
-import org.chancery.console.workbench.Beginning;
-import org.chancery.processes.Starter;
-import org.chancery.console.workbench.Bench;
 import com.vaadin.flow.server.VaadinServiceInitListener;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -26,9 +23,12 @@ import org.chancery.console.shell.Preferences;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.SessionMessages;
 import org.chancery.console.shell.Texts;
+import org.chancery.console.workbench.Beginning;
+import org.chancery.console.workbench.Bench;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.Shards;
+import org.chancery.processes.Starter;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;

@@ -35,7 +35,10 @@ final class ChangeWords {
         List<String> lines = new ArrayList<>();
         for (int i = 0; change.details().containsKey(i + ".what"); i++) {
             String line = i + ".";
-            lines.add(detail(line + "is").isEmpty() ? what(line) : text("change.particular", line).orElseThrow());
+            lines.add(
+                    detail(line + "is").isEmpty()
+                            ? what(line)
+                            : text("change.particular", line).orElseThrow());
         }
         if (change.details().containsKey("more")) {
             lines.add(text("change.particulars-more", "").orElseThrow());

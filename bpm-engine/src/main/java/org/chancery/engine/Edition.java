@@ -18,7 +18,9 @@ public sealed interface Edition {
         }
         int number = Integer.parseInt(parts.group(3));
         return Optional.of(
-                parts.group(2).equals(":") ? new Deployed(parts.group(1), number) : new Drafted(parts.group(1), number));
+                parts.group(2).equals(":")
+                        ? new Deployed(parts.group(1), number)
+                        : new Drafted(parts.group(1), number));
     }
 
     /** All that was deployed with this version of a process. @param service the process's key */

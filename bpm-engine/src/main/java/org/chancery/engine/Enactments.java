@@ -235,7 +235,10 @@ public interface Enactments {
      * @param successor receipt of the next version's, if there is one
      */
     record Proof(
-            Period period, SortedMap<String, String> files, Optional<Receipt> deployment, Optional<Receipt> successor) {}
+            Period period,
+            SortedMap<String, String> files,
+            Optional<Receipt> deployment,
+            Optional<Receipt> successor) {}
 
     /** How somebody tried. */
     enum Way {

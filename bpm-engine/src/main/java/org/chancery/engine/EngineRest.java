@@ -25,7 +25,8 @@ public record EngineRest(Servlet servlet, Filter filter, ServletContextListener 
     public static EngineRest of(Engine engine) {
         RestShards shards =
                 engine instanceof ShardedEngine sharded ? served(sharded.shards()) : RestShards.only(served(engine));
-        RestParts parts = new RestParts(shards, engine.cases(), engine.workbench().enactments());
+        RestParts parts =
+                new RestParts(shards, engine.cases(), engine.workbench().enactments());
         return new EngineRest(parts.servlet(), parts.filter(), parts.listener());
     }
 

@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
-import java.util.Set;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A named piece of work that a model may call. It runs inside the engine's transaction, on the leader only, and its

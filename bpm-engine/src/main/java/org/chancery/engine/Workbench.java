@@ -1,7 +1,6 @@
 package org.chancery.engine;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -51,7 +50,8 @@ public record Workbench(
                         .collect(Collectors.groupingBy(
                                 Comparisons.Change::severity, Collectors.summingLong(Comparisons.Change::count))),
                 played.stream()
-                        .collect(Collectors.toMap(Scenarios.Result::file, Scenarios.Result::passed, Boolean::logicalAnd)),
+                        .collect(Collectors.toMap(
+                                Scenarios.Result::file, Scenarios.Result::passed, Boolean::logicalAnd)),
                 backtests.finished(actor, files));
     }
 }

@@ -3,10 +3,10 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.ListedPermits.CHIEF;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AMR_WANG;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_WANG;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ import org.chancery.engine.Inboxes.Next;
 import org.chancery.engine.Inboxes.Sort;
 import org.chancery.engine.Inboxes.Urgency;
 import org.chancery.engine.Inboxes.Whose;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -126,7 +126,7 @@ class BulkTest {
         List<Future<Optional<String>>> asked = new ArrayList<>();
         try (ExecutorService clerks = Executors.newFixedThreadPool(6)) {
             for (int at = 0; at < 6; at++) {
-                Actor clerk = Workbench.person("p-clerk-" + at, "amr", Role.CLERK, "amr");
+                Actor clerk = BareEngine.person("p-clerk-" + at, "amr", Role.CLERK, "amr");
                 asked.add(clerks.submit(() -> {
                     together.await();
                     return inboxes.next(clerk, ALL.in("22"), "")

@@ -7,9 +7,9 @@ import static org.chancery.engine.Moving.form;
 import static org.chancery.engine.Moving.steps;
 import static org.chancery.engine.Moving.variable;
 import static org.chancery.engine.MovingNode.EAST;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.STRANGER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.STRANGER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -16,8 +16,8 @@ import java.util.Map;
 import org.chancery.engine.Cases.Field;
 import org.chancery.engine.Cases.View;
 import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.casework.LicenceParts;
-import org.chancery.engine.casework.Workbench;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.Test;
@@ -137,7 +137,7 @@ class CasePastTest {
     @Test
     void everyWayOfWaitingIsFoundInTheRecords() {
         ServiceBundle service = new ServiceBundle(
-                "waiting", Workbench.files("waiting.bpmn", WAITING, "apply.form", APPLY, "note.form", NOTE), Map.of());
+                "waiting", BareEngine.files("waiting.bpmn", WAITING, "apply.form", APPLY, "note.form", NOTE), Map.of());
         EngineConfig config = new EngineConfig(
                 "engine-1",
                 TrialDatabase.in(folder),

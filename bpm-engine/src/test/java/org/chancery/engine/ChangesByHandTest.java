@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.Mending.BPMN;
 import static org.chancery.engine.Mending.OPERATOR;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AMR_WANG;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_WANG;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ import org.chancery.engine.Operations.Move;
 import org.chancery.engine.Operations.Request;
 import org.chancery.engine.Operations.Steering;
 import org.chancery.engine.Operations.Variable;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,7 +94,7 @@ class ChangesByHandTest {
         office.refuses("field.min", () -> operations.edit(ADMIN, number, "capital", "7654", "0", WHY));
         office.refuses("not-found", () -> operations.edit(ADMIN, number, "citizen", "", "Somebody", WHY));
         office.refuses("operation.role", () -> operations.edit(AMR_LI, number, "capital", "7654", "6", WHY));
-        Actor own = Workbench.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
+        Actor own = BareEngine.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
         office.refuses("operation.own-case", () -> operations.edit(own, number, "capital", "7654", "6", WHY));
 
         CyclicBarrier both = new CyclicBarrier(2);
@@ -240,7 +240,7 @@ class ChangesByHandTest {
         assertThat(shown.items()).hasSize(4);
         office.refuses("operation.unmapped", () -> office.order(new DryRun(bare, shown.items(), 0)));
         // ordered by the applicant of them all, each item is refused
-        Actor own = Workbench.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
+        Actor own = BareEngine.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
         String id = "00000000-0000-0000-0000-000000000001";
         operations.order(own, id, shown, Ground.MODEL_CORRECTED);
         assertThat(office.finished(id).failed()).isEqualTo(4);
@@ -293,7 +293,7 @@ class ChangesByHandTest {
         assertThat(office.finished(given).done()).isEqualTo(2);
         assertThat(unrecorded(plain)).as("one person records nothing").containsExactly("migrated", "migrated");
 
-        Actor second = Workbench.person("p-admin-2", "it", Actor.Role.ADMINISTRATOR);
+        Actor second = BareEngine.person("p-admin-2", "it", Actor.Role.ADMINISTRATOR);
         DryRun confirmation = operations.dryRun(second, Request.confirmation(office.batch(given)));
         office.refuses("deviation.same-person", () -> office.order(AUDITOR, confirmation, WHY));
         office.refuses("deviation.own-act", () -> office.order(ADMIN, confirmation, WHY));

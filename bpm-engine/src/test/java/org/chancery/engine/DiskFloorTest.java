@@ -6,8 +6,8 @@ import static org.chancery.engine.LicenceNode.agrees;
 import static org.chancery.engine.LicenceNode.apply;
 import static org.chancery.engine.LicenceNode.await;
 import static org.chancery.engine.LicenceNode.task;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.file.Path;
 import java.util.Map;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.PaperOffice.LARGEST;
 import static org.chancery.engine.PaperOffice.pdf;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AMR_WANG;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.STRANGER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_WANG;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.STRANGER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AMR_WANG;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
-import static org.chancery.engine.casework.Workbench.person;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_WANG;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.person;
 
 import java.sql.SQLException;
 import java.time.Instant;

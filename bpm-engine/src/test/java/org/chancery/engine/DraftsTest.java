@@ -3,11 +3,11 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -85,8 +85,12 @@ class DraftsTest {
         assertThat(drafts.files(AUDITOR, revision(4)).hash())
                 .as("scenarios are not deployed")
                 .isEqualTo(inForce.hash());
-        assertThat(engine.models().versions()).extracting(Models.Version::version).containsOnly(1);
-        assertThat(publicRecords()).contains("model-draft-saved", id).doesNotContain("Abolish", "meeting", "fee.scenario");
+        assertThat(engine.models().versions())
+                .extracting(Models.Version::version)
+                .containsOnly(1);
+        assertThat(publicRecords())
+                .contains("model-draft-saved", id)
+                .doesNotContain("Abolish", "meeting", "fee.scenario");
     }
 
     @Test
@@ -147,13 +151,15 @@ class DraftsTest {
         refused("workbench.text-length", () -> drafts.begin(ANALYST, IN_FORCE, " "));
         assertThat(drafts.list(ANALYST)).extracting(Drafts.Draft::revision).containsExactly(1);
 
-        assertThat(drafts.draft(ANALYST, drafts.create(ANALYST, "stall", "t", Map.of())).base())
+        assertThat(drafts.draft(ANALYST, drafts.create(ANALYST, "stall", "t", Map.of()))
+                        .base())
                 .isEmpty();
     }
 
     @Test
     void whoeverDropsAScenarioIsSeenTo() {
-        Map<String, String> proved = drafts.files(ANALYST, IN_FORCE).with(Map.of("fee.scenario", "")).texts();
+        Map<String, String> proved =
+                drafts.files(ANALYST, IN_FORCE).with(Map.of("fee.scenario", "")).texts();
         id = drafts.create(ANALYST, "licence", "t", proved);
         drafts.save(ANALYST, revision(1), Map.of(), Set.of("fee.scenario"));
 

@@ -2,11 +2,11 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AMR_WANG;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_WANG;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -22,7 +22,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
@@ -174,7 +174,7 @@ public final class DutyOffice implements AutoCloseable {
                         "\\[(\\w+)=([\\w/ ]*)]",
                         "<extensionElements><camunda:properties><camunda:property name=\"$1\" value=\"$2\"/>"
                                 + "</camunda:properties></extensionElements>");
-        return Workbench.files("permits.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+        return BareEngine.files("permits.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
     public String file(String service) {

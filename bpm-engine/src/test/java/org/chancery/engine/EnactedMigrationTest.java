@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -28,10 +28,12 @@ class EnactedMigrationTest {
             office.engine.close();
             office.start();
             Enactments enactments = office.engine.workbench().enactments();
-            LicenceNode.until("it is migrated", () -> enactments.progress(AUDITOR, id).done() == 1);
+            LicenceNode.until(
+                    "it is migrated", () -> enactments.progress(AUDITOR, id).done() == 1);
             assertThat(office.remarks()).hasSize(1);
 
-            office.record(office.batch(enactments.progress(AUDITOR, id).batches().getFirst()));
+            office.record(
+                    office.batch(enactments.progress(AUDITOR, id).batches().getFirst()));
 
             assertThat(office.engine.seals().of(AUDITOR, number).remarks())
                     .singleElement()

@@ -3,8 +3,8 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.Legislature.COLLEAGUE;
 import static org.chancery.engine.Legislature.GROUND;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
 
 import java.time.Duration;
 import java.time.LocalDate;

@@ -6,8 +6,8 @@ import static org.chancery.engine.Legislature.AT_ONCE;
 import static org.chancery.engine.Legislature.COLLEAGUE;
 import static org.chancery.engine.Legislature.GROUND;
 import static org.chancery.engine.Legislature.keeping;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -119,10 +119,13 @@ class EnactmentRestartTest {
                 Statement statement = beside.createStatement()) {
             statement.execute("update CH_ENACTMENT set MIGRATE_AT_ = 1");
         }
-        String later = law.enact(law.draft(), new Terms(GROUND, Optional.empty(), Rule.MIGRATE, Optional.empty(), Map.of()));
+        String later =
+                law.enact(law.draft(), new Terms(GROUND, Optional.empty(), Rule.MIGRATE, Optional.empty(), Map.of()));
 
         ledger.nextTerm(); // a new leader goes its round at once
-        LicenceNode.until("a round has seen both", () -> !law.told("enactment-rule-applied", later).isEmpty());
+        LicenceNode.until(
+                "a round has seen both",
+                () -> !law.told("enactment-rule-applied", later).isEmpty());
         LicenceNode.await(law.engine(), Availability.OPEN);
 
         assertThat(law.enactments().progress(AUDITOR, forged).total()).isZero();
@@ -134,7 +137,8 @@ class EnactmentRestartTest {
         start(FIRST);
         String draft = law.draft("\"review\"", "\"examine\"");
         String id = law.propose(draft, AT_ONCE);
-        String model = ModelFiles.hash(law.drafts().files(ANALYST, law.last(draft)).texts().get("permit.bpmn"));
+        String model = ModelFiles.hash(
+                law.drafts().files(ANALYST, law.last(draft)).texts().get("permit.bpmn"));
 
         ledger.beforeCommit(entry -> {
             throw new LedgerException.NoQuorum("none");

@@ -9,11 +9,11 @@ import static org.chancery.engine.Legislature.COLLEAGUE;
 import static org.chancery.engine.Legislature.GROUND;
 import static org.chancery.engine.Legislature.keeping;
 import static org.chancery.engine.Legislature.refuses;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -91,7 +91,8 @@ class EnactmentsTest {
                         .allSatisfy(found -> assertThat(found)
                                 .isInstanceOfSatisfying(
                                         Judgement.Deviation.class,
-                                        deviation -> assertThat(deviation.reason()).startsWith("The case went over by hand")));
+                                        deviation -> assertThat(deviation.reason())
+                                                .startsWith("The case went over by hand")));
             }
         }
     }
@@ -194,7 +195,8 @@ class EnactmentsTest {
         setClock(start(monday).plusSeconds(3));
         until("it is in force without any filing", () -> law.version() == 2);
 
-        Proof before = enactments.inForce(law.service(), start(monday).minusMillis(1)).orElseThrow();
+        Proof before =
+                enactments.inForce(law.service(), start(monday).minusMillis(1)).orElseThrow();
         Proof after = enactments.inForce(law.service(), start(monday)).orElseThrow();
         assertThat(before.period().version().version()).isEqualTo(1);
         assertThat(before.period().until()).hasValue(start(monday));
@@ -262,7 +264,9 @@ class EnactmentsTest {
                 .containsExactly(1, 2, 1);
         assertThat(engine.workplace()
                         .operations()
-                        .failures(AUDITOR, enactments.progress(ANALYST, id).batches().getFirst()))
+                        .failures(
+                                AUDITOR,
+                                enactments.progress(ANALYST, id).batches().getFirst()))
                 .containsExactly(new Operations.Failure(stuck, "operation.unmapped", "review"));
     }
 
@@ -301,7 +305,8 @@ class EnactmentsTest {
 
         refuses("enactment.base-replaced", () -> law.propose(rival, AT_ONCE));
         String taking = law.draft();
-        Map<String, String> other = Map.of("other.bpmn", Legislature.files("permit").texts().get("permit.bpmn"));
+        Map<String, String> other =
+                Map.of("other.bpmn", Legislature.files("permit").texts().get("permit.bpmn"));
         law.drafts().save(ANALYST, law.last(taking), other, Set.of());
         refuses("enactment.foreign", () -> law.propose(taking, AT_ONCE));
     }
@@ -314,7 +319,11 @@ class EnactmentsTest {
         String diagram = Legislature.files(other.service()).texts().get("permit.bpmn");
         String draft = law.draft();
         law.drafts()
-                .save(ANALYST, law.last(draft), Map.of("x.bpmn", diagram.replace(attribute, attribute + " ")), Set.of());
+                .save(
+                        ANALYST,
+                        law.last(draft),
+                        Map.of("x.bpmn", diagram.replace(attribute, attribute + " ")),
+                        Set.of());
 
         Throwable refusal = catchThrowable(() -> law.enact(draft, AT_ONCE));
 
@@ -333,7 +342,8 @@ class EnactmentsTest {
         law.enact(draft, keeping(Optional.of(monday.plusDays(1))));
 
         setClock(start(monday));
-        String first = Moving.file(engine.shards().engine(Shards.MAIN), FOUNDER, fresh.service(), Map.of("district", WEST));
+        String first =
+                Moving.file(engine.shards().engine(Shards.MAIN), FOUNDER, fresh.service(), Map.of("district", WEST));
         assertThat(fresh.course(first).version()).isEqualTo(1);
         setClock(start(monday.plusDays(1)));
         String number = Moving.file(engine, FOUNDER, law.service(), Map.of("district", WEST, "note", "New"));
@@ -368,7 +378,11 @@ class EnactmentsTest {
 
         assertThat(law.newest(draft).evidence()).isEqualTo(attached);
         assertThat(law.told("enactment-proposed", id).getFirst())
-                .contains("\"COSMETIC\":1", "\"cases\":1000", "\"worse\":3", Legislature.files(law.service()).hash());
+                .contains(
+                        "\"COSMETIC\":1",
+                        "\"cases\":1000",
+                        "\"worse\":3",
+                        Legislature.files(law.service()).hash());
     }
 
     private Evidence claimed(String draft, Map<String, Boolean> scenarios) {
@@ -420,7 +434,8 @@ class EnactmentsTest {
     @Test
     void whatCannotBeDeployedOnItsDateIsRecordedOnceAndTheOldVersionGoesOn() {
         String draft = law.draft();
-        Map<String, String> both = Map.of("x.bpmn", Legislature.files("shared").texts().get("permit.bpmn"));
+        Map<String, String> both =
+                Map.of("x.bpmn", Legislature.files("shared").texts().get("permit.bpmn"));
         law.drafts().save(ANALYST, law.last(draft), both, Set.of());
         String id = law.enact(draft, keeping(Optional.of(monday)));
         new Legislature(engine, "shared").founded();

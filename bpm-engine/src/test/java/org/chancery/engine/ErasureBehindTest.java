@@ -3,8 +3,8 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.MovingNode.EAST;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.OFFICER;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.OFFICER;
 
 import java.nio.file.Path;
 import org.chancery.engine.trial.KeysInMemory;

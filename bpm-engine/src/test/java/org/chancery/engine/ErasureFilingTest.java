@@ -2,9 +2,9 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.OFFICER;
-import static org.chancery.engine.casework.Workbench.SECOND_OFFICER;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.OFFICER;
+import static org.chancery.engine.casework.BareEngine.SECOND_OFFICER;
 
 import java.nio.file.Path;
 import java.util.Collection;

@@ -2,15 +2,15 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.OFFICER;
-import static org.chancery.engine.casework.Workbench.SECOND_OFFICER;
-import static org.chancery.engine.casework.Workbench.STRANGER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
-import static org.chancery.engine.casework.Workbench.person;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.OFFICER;
+import static org.chancery.engine.casework.BareEngine.SECOND_OFFICER;
+import static org.chancery.engine.casework.BareEngine.STRANGER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.person;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.Cases.Status;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Ledger;
@@ -62,7 +62,7 @@ public final class Errand {
     public static ServiceBundle bundle() {
         return new ServiceBundle(
                 "errand",
-                Workbench.files("errand.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE),
+                BareEngine.files("errand.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE),
                 Map.of("withdraw", context -> context.status(Status.WITHDRAWN)));
     }
 
@@ -79,7 +79,7 @@ public final class Errand {
     public static String file(Engine engine, String patience) {
         return engine.cases()
                 .start(
-                        Workbench.FOUNDER,
+                        BareEngine.FOUNDER,
                         "errand",
                         Map.of("company", "天山乳业", "citizen", "650102199003074516", "patience", patience),
                         "key " + engine.ledger().head().size());
@@ -87,7 +87,7 @@ public final class Errand {
 
     /** The registrar's task in the case. */
     public static String task(Engine engine, String number) {
-        return engine.tasks().inbox(Workbench.AMR_LI).stream()
+        return engine.tasks().inbox(BareEngine.AMR_LI).stream()
                 .filter(task -> task.caseNumber().equals(number))
                 .map(Tasks.Task::id)
                 .findFirst()

@@ -7,10 +7,10 @@ import static org.chancery.engine.DutyOffice.ALMIGHTY;
 import static org.chancery.engine.DutyOffice.CASHIER;
 import static org.chancery.engine.DutyOffice.CHIEF;
 import static org.chancery.engine.DutyOffice.COUNTER;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AMR_WANG;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_WANG;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

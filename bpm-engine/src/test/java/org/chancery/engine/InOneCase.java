@@ -3,8 +3,8 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.PaperOffice.pdf;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.person;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.person;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

@@ -3,14 +3,14 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.ListedPermits.CHIEF;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AMR_WANG;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.OFFICER;
-import static org.chancery.engine.casework.Workbench.SECOND_OFFICER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_WANG;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.OFFICER;
+import static org.chancery.engine.casework.BareEngine.SECOND_OFFICER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ import org.chancery.engine.Inboxes.Whose;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casefile.Transactions;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -185,8 +185,8 @@ class InboxesTest {
 
     @Test
     void aDeputySeesTheAbsentOnesTasksUntilThatEnds() {
-        Actor away = Workbench.person("p-away", "amr", Role.CLERK, "amr");
-        Actor deputy = Workbench.person("p-deputy", "amr", Role.CLERK, "amr");
+        Actor away = BareEngine.person("p-away", "amr", Role.CLERK, "amr");
+        Actor deputy = BareEngine.person("p-deputy", "amr", Role.CLERK, "amr");
         Duties duties = engine.workplace().duties();
         duties.enrol(List.of(away, deputy));
         engine.tasks().claim(away, ListedPermits.task(engine, away, file("14", "held", Map.of())));
@@ -205,7 +205,7 @@ class InboxesTest {
 
     @Test
     void aPositionConfinesTheListToItsJurisdictions() {
-        Actor local = Workbench.person("p-local", "amr", Role.CLERK, "amr");
+        Actor local = BareEngine.person("p-local", "amr", Role.CLERK, "amr");
         file("1501", "near", Map.of());
         file("1502", "far", Map.of());
         Duties duties = engine.workplace().duties();

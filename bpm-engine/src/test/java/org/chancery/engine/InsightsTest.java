@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.Moving.PATIENT;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ import org.chancery.engine.Insights.Selection;
 import org.chancery.engine.Insights.Variant;
 import org.chancery.engine.Statistics.Period;
 import org.chancery.engine.Statistics.Standing;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.AfterAll;
@@ -189,14 +189,15 @@ class InsightsTest {
         complete(1, AMR_LI, number, "fine");
         complete(1, TAX_ZHAO, number, "fine");
 
-        CaseHistory seen = histories(Workbench.person("p-head", "tax", Role.SUPERVISOR, "tax"))
+        CaseHistory seen = histories(BareEngine.person("p-head", "tax", Role.SUPERVISOR, "tax"))
                 .getFirst();
         assertThat(seen.visits()).extracting(visit -> visit.step().element()).containsExactly("tax");
         assertThat(seen.flows()).isEmpty();
-        assertThat(histories(Workbench.person("p-other", "bank", Role.SUPERVISOR, "bank")))
+        assertThat(histories(BareEngine.person("p-other", "bank", Role.SUPERVISOR, "bank")))
                 .isEmpty();
         assertThatThrownBy(() -> analysis(TAX_ZHAO)).isInstanceOf(EngineException.NotPermitted.class);
-        assertThatThrownBy(() -> insights.count(ADMIN, new Selection("none", "", selection().ended())))
+        assertThatThrownBy(() -> insights.count(
+                        ADMIN, new Selection("none", "", selection().ended())))
                 .isInstanceOf(EngineException.NotPermitted.class);
     }
 

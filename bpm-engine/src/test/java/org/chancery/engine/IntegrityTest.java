@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.LicenceNode.PATIENCE;
 import static org.chancery.engine.LicenceNode.apply;
 import static org.chancery.engine.LicenceNode.task;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.Mending.OPERATOR;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -32,7 +32,7 @@ import org.chancery.engine.Operations.DryRun;
 import org.chancery.engine.Operations.Ground;
 import org.chancery.engine.Operations.Request;
 import org.chancery.engine.Operations.State;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.ledger.Entry;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Quorum;
@@ -92,7 +92,7 @@ class JobFailoverIT extends OnThreeNodes {
         Quorum quorum = Quorum.start(config(node));
         ServiceBundle bundle = new ServiceBundle(
                 "later",
-                Workbench.files(
+                BareEngine.files(
                         "job.bpmn", BPMN.formatted("job", JOB),
                         "timer.bpmn", BPMN.formatted("timer", TIMER),
                         "clocked.bpmn", BPMN.formatted("clocked", CLOCKED),

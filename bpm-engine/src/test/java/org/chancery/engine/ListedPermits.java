@@ -1,6 +1,6 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Inboxes.Filter;
 import org.chancery.engine.Inboxes.Row;
 import org.chancery.engine.Inboxes.Sort;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 
 /** A service for the tests of inboxes: one task for the registry, then one for the tax office. */
 final class ListedPermits {
@@ -63,7 +63,7 @@ final class ListedPermits {
     private ListedPermits() {}
 
     static Map<String, byte[]> files(String columns) {
-        return Workbench.files(
+        return BareEngine.files(
                 "permit.bpmn", BPMN.formatted(columns), "apply.form", APPLY, "check.form", CHECK, "tax.form", TAX);
     }
 

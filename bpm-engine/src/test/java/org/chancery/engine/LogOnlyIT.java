@@ -3,9 +3,9 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.LicenceNode.until;
 import static org.chancery.engine.MovingNode.EAST;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,15 +1,15 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Receipt;
@@ -52,7 +52,7 @@ class LongRecordTest {
         InMemoryLedger ledger = new InMemoryLedger();
         ServiceBundle bundle = new ServiceBundle(
                 "census",
-                Workbench.files("census.bpmn", BPMN, "apply.form", APPLY),
+                BareEngine.files("census.bpmn", BPMN, "apply.form", APPLY),
                 Map.of("take", context -> context.status(Cases.Status.OPEN), "visit", context -> {}));
         EngineConfig config = new EngineConfig(
                 "engine-1", TrialDatabase.in(folder), Clock.systemUTC(), List.of(bundle), Map.of(), false);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.LicenceNode.agrees;
 import static org.chancery.engine.LicenceNode.apply;
 import static org.chancery.engine.LicenceNode.task;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

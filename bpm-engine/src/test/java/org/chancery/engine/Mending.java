@@ -2,10 +2,10 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -24,7 +24,7 @@ import org.chancery.engine.Operations.Ground;
 import org.chancery.engine.Operations.Request;
 import org.chancery.engine.Operations.State;
 import org.chancery.engine.casefile.Transactions;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
 import org.operaton.bpm.engine.ManagementService;
@@ -33,7 +33,7 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 /** A node with a tiny service that can be broken: a letter is sent, two clerks look at it in turn, a worker is paid. */
 final class Mending implements AutoCloseable {
 
-    static final Actor OPERATOR = Workbench.person("p-operator", "it", Actor.Role.PROCESS_OPERATOR);
+    static final Actor OPERATOR = BareEngine.person("p-operator", "it", Actor.Role.PROCESS_OPERATOR);
 
     static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
@@ -109,7 +109,7 @@ final class Mending implements AutoCloseable {
     }
 
     static Map<String, byte[]> files(String bpmn) {
-        return Workbench.files("letter.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+        return BareEngine.files("letter.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
     /** Without a job executor: jobs run when a test says so. */

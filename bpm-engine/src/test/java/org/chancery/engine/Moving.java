@@ -1,14 +1,14 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
 
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.engine.trial.TrialDatabase;
 import org.operaton.bpm.engine.HistoryService;
@@ -70,7 +70,7 @@ final class Moving {
     private Moving() {}
 
     static Map<String, byte[]> files(String bpmn) {
-        return Workbench.files("moving.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+        return BareEngine.files("moving.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
     /** @param welcome what the case of an arrival does with each message */

@@ -1,7 +1,7 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
 
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.chancery.engine.Cases.Status;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Judge;
@@ -116,7 +116,7 @@ final class Permit implements AutoCloseable {
         };
         ServiceBundle bundle = new ServiceBundle(
                 "permit",
-                Workbench.files("permit.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE, "look.form", LOOK),
+                BareEngine.files("permit.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE, "look.form", LOOK),
                 Map.of("promise", promise, "ask", ask));
         EngineConfig.Database database =
                 TrialDatabase.in(folder.resolve(UUID.randomUUID().toString()));
@@ -145,7 +145,7 @@ final class Permit implements AutoCloseable {
 
     String granted(Actor applicant) {
         String number = file(applicant);
-        complete(Workbench.AMR_LI, number, Map.of("verdict", "grant"));
+        complete(BareEngine.AMR_LI, number, Map.of("verdict", "grant"));
         return number;
     }
 

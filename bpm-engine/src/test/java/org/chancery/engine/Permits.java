@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 
 /**
  * Two services for figures. A permit is promised in ten hours, checked within one and taxed within ten; an inspection
@@ -62,7 +62,7 @@ final class Permits {
     }
 
     static Map<String, byte[]> files(String bpmn) {
-        return Workbench.files("permits.bpmn", bpmn, "apply.form", """
+        return BareEngine.files("permits.bpmn", bpmn, "apply.form", """
                 {"id":"apply","components":[{"type":"textfield","key":"district","properties":{"privacy":"public"}}]}""", "decide.form", """
                 {"id":"decide","components":[{"type":"textfield","key":"verdict","properties":{"privacy":"public"}}]}""");
     }

@@ -6,9 +6,9 @@ import static org.chancery.engine.LicenceNode.agrees;
 import static org.chancery.engine.LicenceNode.apply;
 import static org.chancery.engine.LicenceNode.await;
 import static org.chancery.engine.LicenceNode.task;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;

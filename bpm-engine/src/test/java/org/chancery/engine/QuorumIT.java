@@ -2,9 +2,9 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

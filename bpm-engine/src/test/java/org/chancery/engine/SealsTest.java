@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.LicenceNode.agrees;
 import static org.chancery.engine.LicenceNode.apply;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.STRANGER;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.STRANGER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.Seals.Place;
 import org.chancery.engine.Seals.Remark;
 import org.chancery.engine.Seals.State;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.identity.Acting;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.JudgeSilence;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SealsTest {
 
     private static final String GROUND = "登记决定已在纸质案卷中作出";
-    private static final Actor SECOND_ADMIN = Workbench.person("p-admin-2", "it", Role.ADMINISTRATOR);
+    private static final Actor SECOND_ADMIN = BareEngine.person("p-admin-2", "it", Role.ADMINISTRATOR);
 
     @TempDir
     private Path folder;

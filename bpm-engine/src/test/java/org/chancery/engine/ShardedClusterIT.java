@@ -6,8 +6,8 @@ import static org.chancery.engine.Moving.form;
 import static org.chancery.engine.Moving.steps;
 import static org.chancery.engine.Moving.variable;
 import static org.chancery.engine.MovingNode.EAST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.util.stream.Stream;
 import org.chancery.ledger.Quorum;

@@ -1,10 +1,10 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.STRANGER;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.STRANGER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.CasePage;
@@ -86,7 +86,7 @@ class SharedRecordTest {
     static void openTheHearing() {
         ServiceBundle bundle = new ServiceBundle(
                 "hearing",
-                Workbench.files("hearing.bpmn", BPMN, "apply.form", APPLY, "open.form", OPEN),
+                BareEngine.files("hearing.bpmn", BPMN, "apply.form", APPLY, "open.form", OPEN),
                 Map.of(
                         "seat",
                         context -> context.set(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.LicenceNode.agrees;
 import static org.chancery.engine.LicenceNode.apply;
 import static org.chancery.engine.LicenceNode.until;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.Moving.PATIENT;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.OFFICER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.OFFICER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import org.chancery.engine.Statistics.Standing;
 import org.chancery.engine.Statistics.Step;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casefile.Transactions;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.AfterAll;
@@ -49,8 +49,8 @@ class StatisticsTest {
 
     private static final String WEST = "6501";
     private static final String EAST = "3101";
-    private static final Actor OPERATOR = Workbench.person("p-operator", "it", Role.PROCESS_OPERATOR);
-    private static final Actor TAX_HEAD = Workbench.person("p-head", "tax", Role.SUPERVISOR, "tax");
+    private static final Actor OPERATOR = BareEngine.person("p-operator", "it", Role.PROCESS_OPERATOR);
+    private static final Actor TAX_HEAD = BareEngine.person("p-head", "tax", Role.SUPERVISOR, "tax");
 
     private static final Permits.Time TIME = new Permits.Time();
     private static ShardedEngine engine;
@@ -182,8 +182,8 @@ class StatisticsTest {
         List.of(late, paused, onTime, atRisk).forEach(number -> complete(TAX_ZHAO, number));
         assertThat(figures.closed(TAX_HEAD, period()).getFirst().durations().count())
                 .isEqualTo(4);
-        Actor lent = Workbench.person("p-lent", "amr", Role.SUPERVISOR, "tax");
-        Actor elsewhere = Workbench.person("p-bank", "bank", Role.SUPERVISOR, "bank");
+        Actor lent = BareEngine.person("p-lent", "amr", Role.SUPERVISOR, "tax");
+        Actor elsewhere = BareEngine.person("p-bank", "bank", Role.SUPERVISOR, "bank");
         for (Actor other : List.of(lent, elsewhere)) {
             assertThat(figures.closed(other, period())).isEmpty();
             assertThat(figures.steps(other, "permit", model, period())).isEmpty();
@@ -192,7 +192,7 @@ class StatisticsTest {
 
     @Test
     void aSupervisorOfOneDistrictHasNoFiguresOfAnother() {
-        Actor head = Workbench.person("p-district-head", "tax", Role.SUPERVISOR, "tax");
+        Actor head = BareEngine.person("p-district-head", "tax", Role.SUPERVISOR, "tax");
         Duties duties = engine.workplace().duties();
         duties.enrol(List.of(head));
         duties.saveDepartment(ADMIN, new Duties.Department("tax-east", "tax", "East", Set.of(EAST)));

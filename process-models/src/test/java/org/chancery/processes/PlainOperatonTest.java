@@ -57,7 +57,8 @@ class PlainOperatonTest {
                         EvlService.bundle(legal).resources())
                 .forEach(files -> {
                     DeploymentBuilder deployment = engine.getRepositoryService().createDeployment();
-                    files.forEach((name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
+                    files.forEach(
+                            (name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
                     deployment.deploy();
                 });
     }
@@ -78,22 +79,41 @@ class PlainOperatonTest {
     @Test
     void startingABusinessRunsWithItsTablesAndConditions() {
         Map<String, Object> facts = new HashMap<>(Map.of(
-                "preLicenceMissing", false,
-                "supplementRounds", 0,
-                "taxpayerClass", "small",
-                "riskScore", 10,
-                "staffClass", "",
-                "capitalClass", "",
-                "addressClass", "",
-                "closed", false));
+                "preLicenceMissing",
+                false,
+                "supplementRounds",
+                0,
+                "taxpayerClass",
+                "small",
+                "riskScore",
+                10,
+                "staffClass",
+                "",
+                "capitalClass",
+                "",
+                "addressClass",
+                "",
+                "closed",
+                false));
         Stream.of("representativeEligible", "identitiesConfirmed", "shareholderCodesValid", "nameFree", "addressKnown")
                 .forEach(fact -> facts.put(fact, true));
         Map<String, Object> answers = new HashMap<>(Map.of("registrarDecision", "grant"));
-        Stream.of("seal", "tax", "hrss", "nhsa", "hpf", "bank").forEach(step -> answers.put(step + "Outcome", "approve"));
+        Stream.of("seal", "tax", "hrss", "nhsa", "hpf", "bank")
+                .forEach(step -> answers.put(step + "Outcome", "approve"));
 
         assertThat(run("est", facts, answers))
                 .containsExactlyInAnyOrder(
-                        "check", "startClock", "register", "issue", "seal", "tax", "hrss", "nhsa", "hpf", "bank", "package");
+                        "check",
+                        "startClock",
+                        "register",
+                        "issue",
+                        "seal",
+                        "tax",
+                        "hrss",
+                        "nhsa",
+                        "hpf",
+                        "bank",
+                        "package");
     }
 
     /** To its end, with the same answers to each task. @return the steps at which something was done */
@@ -104,7 +124,8 @@ class PlainOperatonTest {
             WORKED.add(open.getFirst().getTaskDefinitionKey());
             engine.getTaskService().complete(open.getFirst().getId(), answers);
         }
-        assertThat(engine.getRuntimeService().createProcessInstanceQuery().count()).isZero();
+        assertThat(engine.getRuntimeService().createProcessInstanceQuery().count())
+                .isZero();
         return List.copyOf(WORKED);
     }
 

@@ -2,13 +2,13 @@ package org.chancery.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.chancery.engine.Actor;
@@ -43,8 +43,8 @@ class StarterIT {
 
     @Test
     void itPassesTheChecksAsTheShippedOnesDoAndRunsLawfully(@TempDir Path data) {
-        Clock monday = Clock.offset(
-                Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse("2026-11-23T01:00:00Z")));
+        Clock monday =
+                Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse("2026-11-23T01:00:00Z")));
         LegalClock legal = LegalClock.china();
         List<ServiceBundle> shipped = List.of(EstService.bundle(legal), EvlService.bundle(legal));
         EngineConfig config = new EngineConfig(
@@ -60,10 +60,11 @@ class StarterIT {
             for (ServiceBundle service : shipped) {
                 Checks.Verdict verdict = checks.of(ANALYST, ModelFiles.read(service.resources()));
                 assertThat(verdict.errors()).isEmpty();
-                assertThat(verdict.warnings()).noneMatch(found -> found.resource().endsWith(".bpmn"));
+                assertThat(verdict.warnings())
+                        .noneMatch(found -> found.resource().endsWith(".bpmn"));
             }
-            ModelFiles untimed = stall.with(Map.of(
-                    "stall.bpmn", stall.texts().get("stall.bpmn").replace("${startLegalClock}", "${estCheck}")));
+            ModelFiles untimed = stall.with(
+                    Map.of("stall.bpmn", stall.texts().get("stall.bpmn").replace("${startLegalClock}", "${estCheck}")));
             assertThat(checks.of(ANALYST, untimed).errors())
                     .extracting(finding -> finding.code())
                     .containsExactly("service.no-clock");
@@ -77,14 +78,17 @@ class StarterIT {
 
             assertThat(first.summary().status()).isEqualTo(Cases.Status.GRANTED);
             assertThat(first.summary().ended()).isPresent();
-            assertThat(first.summary().promised()).contains(legal.workingDays(monday.instant(), 5).at());
-            assertThat(first.summary().statutory()).contains(legal.workingDays(monday.instant(), 20).at());
+            assertThat(first.summary().promised())
+                    .contains(legal.workingDays(monday.instant(), 5).at());
+            assertThat(first.summary().statutory())
+                    .contains(legal.workingDays(monday.instant(), 20).at());
             assertThat(number(first)).contains("STALL-000001");
             assertThat(number(second)).contains("STALL-000002");
             assertThat(refused.summary().status()).isEqualTo(Cases.Status.REFUSED);
             Judge judge = engine.judge();
             assertThat(LongStream.range(0, engine.ledger().head().size())
-                            .mapToObj(leaf -> judge.judge(leaf, engine.ledger().leaf(leaf).publicPart()))
+                            .mapToObj(leaf ->
+                                    judge.judge(leaf, engine.ledger().leaf(leaf).publicPart()))
                             .flatMap(List::stream))
                     .isEmpty();
         }

@@ -62,7 +62,9 @@ class BacktestIT {
         String changed = drafts.files(analyst, first)
                 .texts()
                 .get("est.bpmn")
-                .replace("sourceRef=\"proposed\" targetRef=\"register\"", "sourceRef=\"proposed\" targetRef=\"preCheck\"")
+                .replace(
+                        "sourceRef=\"proposed\" targetRef=\"register\"",
+                        "sourceRef=\"proposed\" targetRef=\"preCheck\"")
                 .replace("</bpmn:process>", PRE_CHECK);
         drafts.save(analyst, first, Map.of("est.bpmn", changed), Set.of());
         return first.draft();
@@ -85,7 +87,8 @@ class BacktestIT {
         page.locator(".backtest-foot a:text('Next')").click();
         assertThat(rows).hasCount(2);
         gallery.look(page, "backtest", "en");
-        Download file = page.waitForDownload(() -> page.locator(".backtest-foot a[download]").click());
+        Download file = page.waitForDownload(
+                () -> page.locator(".backtest-foot a[download]").click());
         assertThat(Files.readAllLines(file.path()))
                 .filteredOn(line -> line.contains("\"WORSE\",\"STEP\",\"preCheck\",\"0\",\"1\""))
                 .hasSize(REFUSED);

@@ -47,15 +47,14 @@ class ChangesIT {
             assertThat(page.locator(".change-list")).containsText("Nothing differs");
 
             workbench.drafts().save(analyst, first, changed(base), Set.of());
-            assertThat(page.locator(".change-list > ol > li"))
-                    .containsText(new String[] {
-                        "department: was “bank”, is “tax”",
-                        "“Invoice quota”, row 4, Invoices a month at most: was 50, is 80.",
-                        "greatest length: was “120”, is “80”",
-                        "task listener on “create”: was not set",
-                        "The decision step “Invoice quota” was moved",
-                        "text “title”"
-                    });
+            assertThat(page.locator(".change-list > ol > li")).containsText(new String[] {
+                "department: was “bank”, is “tax”",
+                "“Invoice quota”, row 4, Invoices a month at most: was 50, is 80.",
+                "greatest length: was “120”, is “80”",
+                "task listener on “create”: was not set",
+                "The decision step “Invoice quota” was moved",
+                "text “title”"
+            });
             assertThat(page.locator("[data-filter='']")).hasText("All changes: 6");
             page.locator(".side-after[data-ready]").waitFor();
             gallery.look(page, "changes-process", "en");
@@ -124,7 +123,8 @@ class ChangesIT {
                 "est.bpmn",
                 process,
                 "est-invoice-quota.dmn",
-                files.get("est-invoice-quota.dmn").replace("<text>50</text></outputEntry>\n        <o", "<text>80</text></outputEntry><o"),
+                files.get("est-invoice-quota.dmn")
+                        .replace("<text>50</text></outputEntry>\n        <o", "<text>80</text></outputEntry><o"),
                 "est-start.form",
                 files.get("est-start.form").replaceFirst("\"maxLength\": 120", "\"maxLength\": 80"),
                 "est_en.properties",

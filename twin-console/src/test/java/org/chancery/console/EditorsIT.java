@@ -53,14 +53,17 @@ class EditorsIT {
             Editing.awaitEditor(page, FORM);
             Editing.open(page, ENGLISH);
             Editing.open(page, TABLE);
-            assertThat(drafts.draft(analyst, id).last()).as("looking changes nothing").isEqualTo(new Edition.Drafted(id, 1));
+            assertThat(drafts.draft(analyst, id).last())
+                    .as("looking changes nothing")
+                    .isEqualTo(new Edition.Drafted(id, 1));
 
             moveThreshold(page);
             addField(page, begun);
             translate(page);
             lookOn(office.person("admin", "en", ColorScheme.LIGHT, 1280, 800));
 
-            assertThat(engine.workbench().checks().of(analyst, files())).isEqualTo(new Checks.Verdict(List.of(), List.of()));
+            assertThat(engine.workbench().checks().of(analyst, files()))
+                    .isEqualTo(new Checks.Verdict(List.of(), List.of()));
             String origin = page.url().substring(0, page.url().indexOf("/workbench"));
             assertThat(requests).allMatch(url -> url.startsWith(origin) || url.startsWith("data:"));
             assertThat(gallery.findings()).isEmpty();
@@ -72,7 +75,8 @@ class EditorsIT {
         Editing.typeIntoCell(page, "general-low-risk", "< 50");
         assertThat(page.locator("td.rule-index[data-row-id='general-medium']")).hasAttribute("data-mark", "ERROR");
         page.locator("td.rule-index[data-row-id='general-medium']").click();
-        assertThat(page.locator(".file-said")).containsText("第 1 行和第 2 行同时匹配 taxpayerClass = \"general\", riskScore = 40");
+        assertThat(page.locator(".file-said"))
+                .containsText("第 1 行和第 2 行同时匹配 taxpayerClass = \"general\", riskScore = 40");
         gallery.look(page, "edit-decision", "zh-CN");
 
         Editing.typeIntoCell(page, "general-medium-risk", "[50..70)");
@@ -92,10 +96,12 @@ class EditorsIT {
         JsonNode added = company.remove(company.size() - 1);
         assertThat(added.path("key").asString()).isEqualTo("website");
         assertThat(added.at("/properties/privacy").asString()).isEqualTo("public");
-        assertThat(form.toString()).isEqualTo(JsonMapper.shared().readTree(begun.texts().get(FORM)).toString());
+        assertThat(form.toString())
+                .isEqualTo(JsonMapper.shared().readTree(begun.texts().get(FORM)).toString());
         assertThat(files().texts().get(ENGLISH).split("field.website=Website\n"))
                 .hasSize(2)
-                .satisfies(around -> assertThat(String.join("", around)).isEqualTo(begun.texts().get(ENGLISH)));
+                .satisfies(around -> assertThat(String.join("", around))
+                        .isEqualTo(begun.texts().get(ENGLISH)));
         assertThat(files().texts().get(CHINESE)).contains("\nfield.website=企业网站\n");
     }
 

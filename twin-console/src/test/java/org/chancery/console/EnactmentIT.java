@@ -76,7 +76,8 @@ class EnactmentIT {
     private static String draft() {
         Drafts drafts = office.part(Engine.class).workbench().drafts();
         Actor analyst = FiledCase.actor(office, "analyst");
-        Edition.Drafted first = new Edition.Drafted(drafts.begin(analyst, new Edition.Deployed("est", 1), "P01-2026"), 1);
+        Edition.Drafted first =
+                new Edition.Drafted(drafts.begin(analyst, new Edition.Deployed("est", 1), "P01-2026"), 1);
         ModelFiles files = drafts.files(analyst, first);
         Map<String, String> renamed = new HashMap<>(files.texts());
         renamed.keySet().removeIf(name -> !name.endsWith(".bpmn") && !name.endsWith(".properties"));
@@ -191,7 +192,8 @@ class EnactmentIT {
                 .POST(HttpRequest.BodyPublishers.ofString(upload)));
         assertThat(alone.statusCode()).isEqualTo(403);
         assertThat(alone.body()).contains("enactment.two-persons");
-        assertThat(send(rest("registrar", "process-definition/key/est").DELETE()).statusCode())
+        assertThat(send(rest("registrar", "process-definition/key/est").DELETE())
+                        .statusCode())
                 .isEqualTo(403);
 
         Page auditor = office.person("auditor", "en", ColorScheme.LIGHT, 1280, 800);

@@ -148,7 +148,9 @@ class InsightIT {
         Page manual = page.waitForPopup(
                 () -> page.locator("a[href^='documentation/est:1.html']").click());
         assertThat(manual.locator("h1")).containsText("企业开办");
-        manual.locator("svg").nth(1).screenshot(new Locator.ScreenshotOptions().setPath(Path.of("target", "screens", "manual.png")));
+        manual.locator("svg")
+                .nth(1)
+                .screenshot(new Locator.ScreenshotOptions().setPath(Path.of("target", "screens", "manual.png")));
         Path printed = Path.of("target", "screens", "manual.pdf");
         try (PDDocument paper = Loader.loadPDF(
                 manual.pdf(new Page.PdfOptions().setPreferCSSPageSize(true).setPath(printed)))) {

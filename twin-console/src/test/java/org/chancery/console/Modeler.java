@@ -2,8 +2,8 @@ package org.chancery.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import org.chancery.console.workbench.Tab;
@@ -73,6 +73,7 @@ record Modeler(Page page) {
 
     /** @param state {@code saved}, {@code unsaved} or {@code read-only} */
     void awaitState(String state) {
-        assertThat(page.locator("#save-state[data-state='" + state + "'] .settled")).isVisible();
+        assertThat(page.locator("#save-state[data-state='" + state + "'] .settled"))
+                .isVisible();
     }
 }

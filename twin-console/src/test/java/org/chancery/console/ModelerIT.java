@@ -66,18 +66,19 @@ class ModelerIT {
         }
 
         private static <T> T refusing(Class<T> face, T real) {
-            return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, (self, method, given) -> {
-                if (method.getName().equals("save") && NO_QUORUM.get()) {
-                    throw new EngineException.NoQuorum(null);
-                }
-                try {
-                    Object answer = method.invoke(real, given);
-                    Workplace.Front front = Outage::refusing;
-                    return answer instanceof Workbench workbench ? workbench.behind(front) : answer;
-                } catch (InvocationTargetException thrown) {
-                    throw thrown.getCause();
-                }
-            }));
+            return face.cast(Proxy.newProxyInstance(
+                    face.getClassLoader(), new Class<?>[] {face}, (self, method, given) -> {
+                        if (method.getName().equals("save") && NO_QUORUM.get()) {
+                            throw new EngineException.NoQuorum(null);
+                        }
+                        try {
+                            Object answer = method.invoke(real, given);
+                            Workplace.Front front = Outage::refusing;
+                            return answer instanceof Workbench workbench ? workbench.behind(front) : answer;
+                        } catch (InvocationTargetException thrown) {
+                            throw thrown.getCause();
+                        }
+                    }));
         }
     }
 
@@ -121,7 +122,8 @@ class ModelerIT {
         Page page = modeler.page();
         assertThat(page.locator(".bjs-powered-by")).isVisible();
         modeler.shape("issue").click();
-        assertThat(modeler.property("implementationType").locator("option")).hasText(new String[] {"（无）", "内置作业", "外部程序"});
+        assertThat(modeler.property("implementationType").locator("option"))
+                .hasText(new String[] {"（无）", "内置作业", "外部程序"});
         page.locator("[data-tool=simulate]").click();
         page.locator(".bts-context-pad[title=触发事件]").first().dispatchEvent("click");
         assertThat(page.locator(".bts-scopes .bts-scope")).hasCount(1);
@@ -161,13 +163,15 @@ class ModelerIT {
         assertThat(saved("est_en.properties")).contains("element." + step + "=Tell them\n");
 
         page.locator(".process-properties select:has([value=GRANTED])").selectOption("");
-        assertThat(page.locator(".process-marks[data-element=" + step + "] [data-kind=ERROR]")).isVisible();
+        assertThat(page.locator(".process-marks[data-element=" + step + "] [data-kind=ERROR]"))
+                .isVisible();
         page.locator("#edit-findings > summary").click();
         page.locator("#edit-comments > summary").click();
         page.locator("#comment-text").fill("<b>状态</b>未选");
         page.locator("#add-comment").click();
         assertThat(page.locator("#edit-comments li")).containsText("<b>状态</b>未选");
-        assertThat(page.locator(".process-marks[data-element=" + step + "] [data-kind=COMMENT]")).hasCount(1);
+        assertThat(page.locator(".process-marks[data-element=" + step + "] [data-kind=COMMENT]"))
+                .hasCount(1);
         gallery.look(page, "edit", "zh-CN");
         page.locator("#edit-comments .resolve").click();
         assertThat(page.locator(".process-marks [data-kind=COMMENT]")).hasCount(0);
@@ -190,7 +194,8 @@ class ModelerIT {
         NO_QUORUM.set(true);
         modeler.property("name").fill("再次告知");
         drafts.takeOver(FiledCase.actor(office, "admin"), draft);
-        assertThat(page.locator("chancery-process-editor[data-read-only][data-ready]")).isVisible();
+        assertThat(page.locator("chancery-process-editor[data-read-only][data-ready]"))
+                .isVisible();
         modeler.awaitState("unsaved");
         String noQuorum = page.locator(".edit-unsaved p").last().innerText();
         NO_QUORUM.set(false);
@@ -232,7 +237,9 @@ class ModelerIT {
         modeler.addStep("clock");
         modeler.property("office-office").selectOption("tax");
         modeler.addStep("decide");
-        modeler.page().locator(".process-properties select:has([value=est-invoice-quota])").first()
+        modeler.page()
+                .locator(".process-properties select:has([value=est-invoice-quota])")
+                .first()
                 .selectOption("est-invoice-quota");
         modeler.save();
         assertThat(saved("est-appeal.bpmn"))
@@ -262,7 +269,8 @@ class ModelerIT {
     @Test
     void aModelIsSavedAsItWasOpenedButForWhatWasChanged() throws IOException {
         Map<String, String> models = new TreeMap<>();
-        for (String folder : List.of("src/test/resources/modeler", "../process-models/src/main", System.getProperty("chancery.miwg", ""))) {
+        for (String folder : List.of(
+                "src/test/resources/modeler", "../process-models/src/main", System.getProperty("chancery.miwg", ""))) {
             models.putAll(folder.isEmpty() ? Map.of() : modelsIn(Path.of(folder)));
         }
         assertThat(models).containsKeys("foreign.bpmn", "est.bpmn");
@@ -276,7 +284,9 @@ class ModelerIT {
         models.forEach((file, xml) -> {
             XmlFacts before = XmlFacts.of(xml);
             List<String> differences = before.differencesTo(XmlFacts.of(savedOnceMore(modeler, file)));
-            System.out.printf("round trip: %s, %d facts, %d differ%n", file, before.facts().size(), differences.size());
+            System.out.printf(
+                    "round trip: %s, %d facts, %d differ%n",
+                    file, before.facts().size(), differences.size());
             softly.assertThat(differences).as(file).singleElement().asString().matches(".* @exporter: .* → round trip");
         });
         softly.assertAll();
@@ -306,7 +316,8 @@ class ModelerIT {
     private static Map<String, String> modelsIn(Path folder) throws IOException {
         Map<String, String> models = new TreeMap<>();
         try (Stream<Path> all = Files.walk(folder)) {
-            for (Path file : all.filter(path -> path.toString().endsWith(".bpmn")).toList()) {
+            for (Path file :
+                    all.filter(path -> path.toString().endsWith(".bpmn")).toList()) {
                 String latin = Files.readString(file, StandardCharsets.ISO_8859_1);
                 boolean isLatin = latin.lines().findFirst().orElseThrow().contains("ISO-8859-1");
                 String text = isLatin ? latin.replaceFirst("ISO-8859-1", "UTF-8") : Files.readString(file);
@@ -318,7 +329,9 @@ class ModelerIT {
     }
 
     private String saved(String file) {
-        return drafts.files(analyst, drafts.draft(analyst, draft).last()).texts().get(file);
+        return drafts.files(analyst, drafts.draft(analyst, draft).last())
+                .texts()
+                .get(file);
     }
 
     private static void timed(String what, Runnable act) {

@@ -79,7 +79,8 @@ class ScenariosIT {
         page.navigate(Tab.SCENARIOS.address(draft));
         page.locator("#run-all").click();
         assertThat(page.locator(".scenario-summary")).containsText("2 个场景中 2 个通过");
-        Scenarios.Report report = office.part(Engine.class).workbench().scenarios().run(analyst, files());
+        Scenarios.Report report =
+                office.part(Engine.class).workbench().scenarios().run(analyst, files());
         assertShown(page, report.reached());
 
         page.locator("#scenario-name").fill("次日");
@@ -91,7 +92,8 @@ class ScenariosIT {
                 .containsText(Pattern.compile("第 3 行未通过.*预期：2026-11-25 18:00。实际：2026-11-24 18:00"));
         assertThat(page.locator(".scenario-summary")).containsText("3 个场景中 2 个通过");
         page.locator(".scenario-failure .link").click();
-        page.waitForFunction("document.activeElement.id === 'scenario-text' && document.activeElement.selectionStart === 29");
+        page.waitForFunction(
+                "document.activeElement.id === 'scenario-text' && document.activeElement.selectionStart === 29");
         page.locator(".scenario-help summary").click();
         gallery.look(page, "scenarios", "zh-CN");
 
@@ -105,7 +107,8 @@ class ScenariosIT {
     private static void assertShown(Page page, Scenarios.Coverage reached) {
         Locator drawn = page.locator("#coverage .is-passed[data-element-id]");
         assertThat(drawn).hasCount(reached.in("est.bpmn").ids().size());
-        assertThat(ids(drawn, "data-element-id")).isEqualTo(reached.in("est.bpmn").ids());
+        assertThat(ids(drawn, "data-element-id"))
+                .isEqualTo(reached.in("est.bpmn").ids());
         assertThat(ids(page.locator("#coverage tr[data-tone=good]"), "data-rule"))
                 .isNotEmpty()
                 .isEqualTo(reached.parts().stream()
@@ -142,7 +145,9 @@ class ScenariosIT {
         assertThat(text).containsText("markPromised");
         page.locator("#record-back").click();
         assertThat(text).not().containsText("markPromised");
-        page.locator("#recorder chancery-form input[type=radio]:enabled").first().check();
+        page.locator("#recorder chancery-form input[type=radio]:enabled")
+                .first()
+                .check();
         page.locator(".form-panel > .primary").click();
         assertThat(page.locator("[data-step]")).hasCount(6);
         page.locator("[data-step=seal]").click();
@@ -156,6 +161,7 @@ class ScenariosIT {
         assertThat(files().texts().get("registered.scenario"))
                 .contains("amr does register\n    registrarDecision = grant\n")
                 .contains("est-invoice-quota decided by row small-low", "open: bank hpf hrss nhsa seal tax");
-        assertThat(office.part(Engine.class).cases().list(FiledCase.actor(office, "auditor"), "", 0, 1)).isEmpty();
+        assertThat(office.part(Engine.class).cases().list(FiledCase.actor(office, "auditor"), "", 0, 1))
+                .isEmpty();
     }
 }

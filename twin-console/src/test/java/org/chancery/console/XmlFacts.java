@@ -72,7 +72,11 @@ record XmlFacts(Map<String, String> facts) {
                 facts.put(path + "/" + step, child.getNodeValue());
             }
         }
-        facts.put(path, text.toString().isBlank() ? "" : kinds.isEmpty() ? text.toString() : text.toString().strip());
+        facts.put(
+                path,
+                text.toString().isBlank()
+                        ? ""
+                        : kinds.isEmpty() ? text.toString() : text.toString().strip());
         if (!DIAGRAM.equals(node.getNamespaceURI())) {
             kinds.forEach((kind, ids) -> facts.put(path + " order of " + kind, String.join(" ", ids)));
         }
@@ -97,6 +101,8 @@ record XmlFacts(Map<String, String> facts) {
         if (node instanceof Comment || node.getLocalName() == null) {
             return node.getNodeName();
         }
-        return node.getNamespaceURI() == null ? node.getLocalName() : "{" + node.getNamespaceURI() + "}" + node.getLocalName();
+        return node.getNamespaceURI() == null
+                ? node.getLocalName()
+                : "{" + node.getNamespaceURI() + "}" + node.getLocalName();
     }
 }

@@ -48,7 +48,8 @@ final class Answers {
     void requireSameListeners(String id) {
         if (!wasAsked(id)
                 && Stream.of(own, course.plan)
-                        .anyMatch(plan -> plan.detail(id).filter(Detail::listens).isPresent())) {
+                        .anyMatch(
+                                plan -> plan.detail(id).filter(Detail::listens).isPresent())) {
             throw new Undecided(Reason.UNKNOWN_WORK, id);
         }
     }
@@ -84,8 +85,8 @@ final class Answers {
         if (node.is(Node.Kind.RULE) && !detail.asks()) {
             return List.of();
         }
-        List<Effect> effects = new ArrayList<>(
-                visit.isPresent() ? again(node, visit.get(), now) : unknown(detail.answers().stream()));
+        List<Effect> effects =
+                new ArrayList<>(visit.isPresent() ? again(node, visit.get(), now) : unknown(detail.answers().stream()));
         if (Template.WORKS.contains(detail.work())) {
             return byTemplate(node, visit.isPresent(), effects);
         }
@@ -160,14 +161,18 @@ final class Answers {
         effects.removeIf(effect -> effect instanceof Assigned set
                 && then.answers().contains(set.name())
                 && !now.answers().contains(set.name()));
-        effects.addAll(unknown(now.answers().stream().filter(name -> !then.answers().contains(name))));
+        effects.addAll(
+                unknown(now.answers().stream().filter(name -> !then.answers().contains(name))));
         return effects;
     }
 
     private List<Effect> asInOtherCases(Node node, Detail detail) {
         course.askedHabits = true;
-        return unknown(habits.onlySets(detail.work()).orElseThrow(() -> new Undecided(Reason.UNKNOWN_WORK, node.id()))
-                .stream());
+        return unknown(
+                habits
+                        .onlySets(detail.work())
+                        .orElseThrow(() -> new Undecided(Reason.UNKNOWN_WORK, node.id()))
+                        .stream());
     }
 
     /** A work that told the outcome summed up what had been answered: with an answer more or less it may tell another. */

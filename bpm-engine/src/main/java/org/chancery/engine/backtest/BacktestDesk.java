@@ -98,7 +98,10 @@ public final class BacktestDesk implements Backtests {
 
     @Override
     public Optional<Summary> finished(Actor actor, ModelFiles files) {
-        return runs(actor, files).flatMap(run -> run.result().stream()).findFirst().map(Result::summary);
+        return runs(actor, files)
+                .flatMap(run -> run.result().stream())
+                .findFirst()
+                .map(Result::summary);
     }
 
     @Override

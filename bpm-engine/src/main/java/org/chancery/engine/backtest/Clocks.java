@@ -57,9 +57,8 @@ final class Clocks {
             if (act.type().equals("clock-resumed") && pauses.isEmpty()) {
                 throw uncounted();
             }
-            Instant since = act.type().equals("clock-resumed")
-                    ? pauses.removeLast().from()
-                    : Instant.parse(act.text("from"));
+            Instant since =
+                    act.type().equals("clock-resumed") ? pauses.removeLast().from() : Instant.parse(act.text("from"));
             pauses.add(new Pause(Limits.Ground.valueOf(act.text("ground")), since, Instant.parse(act.text("until"))));
         }
         ran.set(ran.size() - 1, new Ran(count(limits.get()), Optional.empty()));

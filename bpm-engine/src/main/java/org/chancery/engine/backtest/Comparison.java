@@ -95,7 +95,8 @@ final class Comparison {
             if (one.equals(other)) {
                 continue;
             }
-            decidedOtherwise |= one.isEmpty() || other.isEmpty() || !one.getLast().equals(other.getLast());
+            decidedOtherwise |=
+                    one.isEmpty() || other.isEmpty() || !one.getLast().equals(other.getLast());
             found.add(
                     publicFacts.contains(output.substring(output.indexOf('/') + 1))
                             ? new Difference(new Change(Kind.DECISION, output), inTurn(one), inTurn(other))
@@ -108,9 +109,10 @@ final class Comparison {
         course.decisions.forEach(decided -> decided.outputs()
                 .forEach((name, value) -> all.computeIfAbsent(
                                 decided.decision().id() + "/" + name, key -> new ArrayList<>())
-                        .add(Values.show(value instanceof Double number && Double.isFinite(number)
-                                ? BigDecimal.valueOf(number)
-                                : value))));
+                        .add(Values.show(
+                                value instanceof Double number && Double.isFinite(number)
+                                        ? BigDecimal.valueOf(number)
+                                        : value))));
         return all;
     }
 

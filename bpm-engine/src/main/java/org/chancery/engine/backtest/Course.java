@@ -59,7 +59,9 @@ final class Course {
                     var then = other.handed.get(element);
                     var now = handed.getOrDefault(element, List.of());
                     return IntStream.range(0, Math.min(then.size(), now.size()))
-                            .anyMatch(nth -> !now.get(nth).entrySet().containsAll(then.get(nth).entrySet()));
+                            .anyMatch(nth -> !now.get(nth)
+                                    .entrySet()
+                                    .containsAll(then.get(nth).entrySet()));
                 })
                 .findFirst();
     }
@@ -78,9 +80,11 @@ final class Course {
     private boolean wentAlike(Node node, Past past) {
         if (chooses(node)) {
             return node.out().stream()
-                    .allMatch(flow -> branches.getOrDefault(flow.id(), 0).equals(past.flows.getOrDefault(flow.id(), 0)));
+                    .allMatch(
+                            flow -> branches.getOrDefault(flow.id(), 0).equals(past.flows.getOrDefault(flow.id(), 0)));
         }
-        long completed = past.at(node.id()).stream().filter(Past.Visit::completed).count();
+        long completed =
+                past.at(node.id()).stream().filter(Past.Visit::completed).count();
         return !counts(node) || steps.getOrDefault(node.id(), 0) == completed;
     }
 

@@ -94,6 +94,8 @@ record Decided(
         }
         List<Object> each = new ArrayList<>();
         rows.stream().filter(row -> row.containsKey(name)).forEach(row -> each.add(row.get(name)));
-        return each.size() > 1 ? each : Stream.concat(each.stream(), Stream.of("null")).toList().getFirst();
+        return each.size() > 1
+                ? each
+                : Stream.concat(each.stream(), Stream.of("null")).toList().getFirst();
     }
 }

@@ -29,7 +29,9 @@ record Filed(ShardCopy shard, String number, String rootId, Instant at) {
                                 order.since(),
                                 order.most()))
                         .stream())
-                .sorted(Comparator.comparing(Filed::at).thenComparing(Filed::number).reversed())
+                .sorted(Comparator.comparing(Filed::at)
+                        .thenComparing(Filed::number)
+                        .reversed())
                 .limit(order.most())
                 .toList();
     }

@@ -110,8 +110,8 @@ final class Past {
             }
             case "clock-started" -> add(new Effect.ClockStarted(days(told, "promised"), days(told, "statutory"), true));
             case "deadlines" -> {
-                dates = Optional.of(new Effect.Dated(
-                        Instant.parse(told.fact("promised")), Instant.parse(told.fact("statutory"))));
+                dates = Optional.of(
+                        new Effect.Dated(Instant.parse(told.fact("promised")), Instant.parse(told.fact("statutory"))));
                 add(dates.get());
             }
             default -> {

@@ -86,7 +86,8 @@ final class Plan {
                 .forEach(this::details);
         boolean astray = model.nodes().values().stream()
                 .flatMap(node -> Stream.concat(node.in().stream(), node.out().stream()))
-                .anyMatch(flow -> model.node(flow.source()).isEmpty() || model.node(flow.target()).isEmpty());
+                .anyMatch(flow -> model.node(flow.source()).isEmpty()
+                        || model.node(flow.target()).isEmpty());
         if (astray) {
             throw unreadable(name);
         }
@@ -130,8 +131,7 @@ final class Plan {
     }
 
     Detail detail(Node node) {
-        return detail(node.id())
-                .orElseThrow(() -> new Undecided(Reason.NOT_INTERPRETED, ""));
+        return detail(node.id()).orElseThrow(() -> new Undecided(Reason.NOT_INTERPRETED, ""));
     }
 
     Optional<Duration> target(Node node) {

@@ -57,7 +57,8 @@ public record Reruns(Transactions transactions, Ledger ledger, Function<Leaf, Op
         int version = told.members().path("decision").path("version").asInt();
         String hash = told.members().path("decision").path("model").asText();
         Map<String, Object> recorded = told.decided();
-        Optional<Decision> table = file(key, version, hash).map(file -> Decision.read(file).get(key));
+        Optional<Decision> table =
+                file(key, version, hash).map(file -> Decision.read(file).get(key));
         boolean intact = !recorded.containsValue(Variables.UNKNOWN);
         Optional<Decided> now =
                 table.filter(found -> intact).flatMap(found -> decide(found, recorded, feel, variables));
@@ -120,7 +121,8 @@ public record Reruns(Transactions transactions, Ledger ledger, Function<Leaf, Op
 
         List<Rerun.Input> inputs(Optional<Decision> table) {
             return table
-                    .map(found -> found.inputs().stream().map(found::recordedName).toList())
+                    .map(found ->
+                            found.inputs().stream().map(found::recordedName).toList())
                     .orElseGet(() -> names(INPUTS))
                     .stream()
                     .map(name -> new Rerun.Input(

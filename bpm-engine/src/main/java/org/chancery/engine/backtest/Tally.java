@@ -56,7 +56,8 @@ final class Tally {
         if (one.doubt().isEmpty()
                 && !one.open()
                 && one.differences().stream()
-                        .anyMatch(difference -> OUTCOMES.contains(difference.change().kind()))) {
+                        .anyMatch(difference ->
+                                OUTCOMES.contains(difference.change().kind()))) {
             outcomes++;
         }
         if (tried.concealed()) {
@@ -89,7 +90,9 @@ final class Tally {
     List<Case> cases(boolean all) {
         return listed.stream()
                 .filter(one -> all || !concealed.contains(one.number()))
-                .sorted(Comparator.comparing(Case::filed).thenComparing(Case::number).reversed())
+                .sorted(Comparator.comparing(Case::filed)
+                        .thenComparing(Case::number)
+                        .reversed())
                 .toList();
     }
 

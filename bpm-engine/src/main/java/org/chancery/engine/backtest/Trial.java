@@ -105,10 +105,15 @@ final class Trial {
             throw new Undecided(Reason.NOT_INTERPRETED, node.id());
         }
         token.nth = visited.merge(node.id(), 1, Integer::sum) - 1;
-        plan.detail(node).inputs().forEach((name, expression) -> token.variables.setHere(
-                new Assigned(name, computer.value(expression, token.variables, node.id()), false)));
+        plan.detail(node)
+                .inputs()
+                .forEach((name, expression) -> token.variables.setHere(
+                        new Assigned(name, computer.value(expression, token.variables, node.id()), false)));
         for (Node boundary : plan.boundaries(node)) {
-            waiting.await(boundary, token, () -> happen(boundary, token, boundary.event().interrupting()));
+            waiting.await(
+                    boundary,
+                    token,
+                    () -> happen(boundary, token, boundary.event().interrupting()));
         }
         if (!token.isGone()) {
             work(token);
@@ -149,7 +154,9 @@ final class Trial {
         if (detail.programmed() || detail.external()) {
             var visible = token.variables.visible();
             computer.spend(visible.size(), token.node.id());
-            course.handed.computeIfAbsent(token.node.id(), id -> new ArrayList<>()).add(visible);
+            course.handed
+                    .computeIfAbsent(token.node.id(), id -> new ArrayList<>())
+                    .add(visible);
         }
         if (detail.asks()) {
             waiting.ask(token, () -> complete(token));
@@ -231,8 +238,10 @@ final class Trial {
         if (node.is(Kind.RULE) && !plan.detail(node).asks()) {
             decide(token);
         }
-        plan.detail(node).outputs().forEach((name, expression) -> apply(
-                new Assigned(name, computer.value(expression, token.variables, node.id()), false), scope));
+        plan.detail(node)
+                .outputs()
+                .forEach((name, expression) -> apply(
+                        new Assigned(name, computer.value(expression, token.variables, node.id()), false), scope));
         if (Course.counts(node)) {
             course.steps.merge(node.id(), 1, Integer::sum);
         }

@@ -1,7 +1,5 @@
 package org.chancery.engine.casework;
 
-import java.util.TreeMap;
-import org.chancery.engine.model.Template;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.Cases.Field;
 import org.chancery.engine.casefile.CaseFile;
@@ -16,6 +15,7 @@ import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.model.ProcessFile;
+import org.chancery.engine.model.Template;
 import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.HistoryService;

@@ -106,8 +106,7 @@ public final class Casework {
         Template.WORKS.forEach(name -> beans.put(name, delegate(this::template)));
         for (ServiceBundle service : config.services()) {
             for (Map.Entry<String, Work> work : service.works().entrySet()) {
-                WorkDelegate delegate =
-                        delegate(execution -> work.getValue());
+                WorkDelegate delegate = delegate(execution -> work.getValue());
                 if (beans.put(work.getKey(), delegate) != null) {
                     throw new IllegalArgumentException("two services offer work named '" + work.getKey() + "'");
                 }
@@ -200,7 +199,14 @@ public final class Casework {
         CaseDesk cases = new CaseDesk(
                 transactions,
                 new CaseStart(
-                        transactions, models, commencement, engine.getRuntimeService(), keys, input, shard, config.clock()),
+                        transactions,
+                        models,
+                        commencement,
+                        engine.getRuntimeService(),
+                        keys,
+                        input,
+                        shard,
+                        config.clock()),
                 rights,
                 fields,
                 new CasePosition(engine, models.files()),

@@ -1,9 +1,9 @@
 package org.chancery.engine.casework;
 
-import java.util.function.Function;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Function;
 import org.chancery.engine.Counting;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Work;
@@ -31,7 +31,12 @@ final class WorkDelegate implements JavaDelegate, ExecutionListener {
     private final Optional<Counting> counting;
 
     /** @param work finds it, where it depends on who calls */
-    WorkDelegate(Function<DelegateExecution, Work> work, PersonKeys keys, OwnShard shard, Clock clock, Optional<Counting> counting) {
+    WorkDelegate(
+            Function<DelegateExecution, Work> work,
+            PersonKeys keys,
+            OwnShard shard,
+            Clock clock,
+            Optional<Counting> counting) {
         this.work = work;
         this.keys = keys;
         this.shard = shard;

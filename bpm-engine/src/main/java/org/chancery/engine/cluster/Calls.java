@@ -1,6 +1,5 @@
 package org.chancery.engine.cluster;
 
-import org.chancery.engine.Workbench;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -20,6 +19,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.chancery.engine.Changes;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
 
 /** Calls of the {@link Workplace} and the {@link Workbench} that {@linkplain Changes change something}, as acts and back again. */

@@ -1,6 +1,5 @@
 package org.chancery.engine.cluster;
 
-import org.chancery.engine.Workbench;
 import java.util.Optional;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Erasures;
@@ -9,6 +8,7 @@ import org.chancery.engine.Models;
 import org.chancery.engine.Nodes;
 import org.chancery.engine.Seals;
 import org.chancery.engine.Tasks;
+import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
 import org.chancery.engine.membership.NodeDesk;
 import org.chancery.engine.shard.Registry;

@@ -65,7 +65,10 @@ record DecisionChanges(XmlParts before, XmlParts after, Telling telling) {
                 .filter(one -> !kept.contains(one))
                 .forEach(one -> element.with("is", required(one, after)).tell("needs", OUTCOMES));
         // of two that give the same name, the later one counts
-        if (!earlier.stream().filter(kept::contains).toList().equals(later.stream().filter(kept::contains).toList())) {
+        if (!earlier.stream()
+                .filter(kept::contains)
+                .toList()
+                .equals(later.stream().filter(kept::contains).toList())) {
             element.tell("needs-in-turn", OUTCOMES);
         }
     }
@@ -88,7 +91,9 @@ record DecisionChanges(XmlParts before, XmlParts after, Telling telling) {
     }
 
     private static Map<Part, List<Part>> tables(XmlParts file) {
-        return file.parts.stream().filter(DecisionChanges::isOfATable).collect(Collectors.groupingBy(part -> part.parent));
+        return file.parts.stream()
+                .filter(DecisionChanges::isOfATable)
+                .collect(Collectors.groupingBy(part -> part.parent));
     }
 
     private About about(Part element) {

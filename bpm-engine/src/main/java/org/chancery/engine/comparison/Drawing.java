@@ -12,7 +12,8 @@ import org.w3c.dom.Element;
 /** Where and how the elements of a file are drawn (BPMN DI, DMN DI). */
 final class Drawing {
 
-    private static final Pattern NAMESPACE = Pattern.compile("https?://www\\.omg\\.org/spec/\\w+/\\d{8}/(DI|DC|DMNDI)/?");
+    private static final Pattern NAMESPACE =
+            Pattern.compile("https?://www\\.omg\\.org/spec/\\w+/\\d{8}/(DI|DC|DMNDI)/?");
     private static final Pattern ZEROS = Pattern.compile("(?<=\\d)\\.0+$");
 
     private final Map<String, StringBuilder> looks = new HashMap<>();

@@ -24,12 +24,14 @@ record FormChanges(FormParts before, FormParts after, Name form, Telling telling
                 .by(part -> part.parent == null ? "the form" : "")
                 .by(part -> part.id.isEmpty() ? "" : List.of(part.kind, list(part), part.id))
                 .by(was -> before.handles.getOrDefault(was, ""), is -> after.handles.getOrDefault(is, ""))
-                .by(part -> part.kind.equals("field") ? part.id : List.of(part.get("type"), part.get("label"), part.get("text")));
+                .by(part -> part.kind.equals("field")
+                        ? part.id
+                        : List.of(part.get("type"), part.get("label"), part.get("text")));
         pairs.removed().forEach(was -> about(was).tell("removed", cosmeticIf(onlyShows(was))));
-        pairs.added()
-                .forEach(is -> about(is).withParticulars(is.facts()).tell("added", cosmeticIf(onlyShows(is))));
+        pairs.added().forEach(is -> about(is).withParticulars(is.facts()).tell("added", cosmeticIf(onlyShows(is))));
         Set<Part> moved = pairs.moved(is -> staysInside(pairs, is) ? is.parent : "");
-        boolean rearranged = !moved.isEmpty() || !pairs.added().isEmpty() || !pairs.removed().isEmpty();
+        boolean rearranged =
+                !moved.isEmpty() || !pairs.added().isEmpty() || !pairs.removed().isEmpty();
         pairs.each((was, is) -> {
             About field = about(is).formerly(was.id);
             if (is.parent != null && !staysInside(pairs, is)) {

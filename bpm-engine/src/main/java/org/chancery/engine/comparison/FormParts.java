@@ -81,7 +81,8 @@ final class FormParts {
             } else if (name.equals("values") && isListOfObjects(value)) {
                 options(value, part);
             } else if (NESTED.contains(name) && value.isObject()) {
-                value.properties().forEach(inner -> note(part, name + "/", name + "." + inner.getKey(), inner.getValue()));
+                value.properties()
+                        .forEach(inner -> note(part, name + "/", name + "." + inner.getKey(), inner.getValue()));
             } else if (name.equals("id") && part.parent != null) {
                 handles.put(part, value.asText());
             } else if (part.parent != null || !OF_THE_TOOL.contains(name)) {
@@ -113,11 +114,15 @@ final class FormParts {
             String place = exact(option.path("value"));
             field.add("/options", Fact.of("options", value, true));
             field.add("option " + place, new Fact("option", value, "", "", false));
-            option.properties().stream().filter(member -> !member.getKey().equals("value")).forEach(member -> {
-                String term = member.getKey().equals("label") ? "option-label" : member.getKey();
-                JsonNode text = member.getValue();
-                field.add("option " + place + " " + member.getKey(), new Fact(term, value, exact(text), shown(text), false));
-            });
+            option.properties().stream()
+                    .filter(member -> !member.getKey().equals("value"))
+                    .forEach(member -> {
+                        String term = member.getKey().equals("label") ? "option-label" : member.getKey();
+                        JsonNode text = member.getValue();
+                        field.add(
+                                "option " + place + " " + member.getKey(),
+                                new Fact(term, value, exact(text), shown(text), false));
+                    });
         }
     }
 
@@ -132,7 +137,9 @@ final class FormParts {
 
     /** An expression or a template could show what the form does not ask for. */
     private static boolean isPlain(JsonNode words) {
-        return words.isValueNode() && !words.asText().startsWith("=") && !words.asText().contains("{{");
+        return words.isValueNode()
+                && !words.asText().startsWith("=")
+                && !words.asText().contains("{{");
     }
 
     private static boolean isListOfObjects(JsonNode value) {
@@ -141,7 +148,9 @@ final class FormParts {
 
     private static String exact(JsonNode value) {
         try {
-            return value.isNumber() ? value.decimalValue().stripTrailingZeros().toString() : JSON.writeValueAsString(value);
+            return value.isNumber()
+                    ? value.decimalValue().stripTrailingZeros().toString()
+                    : JSON.writeValueAsString(value);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("what was read as JSON can be written", e);
         }

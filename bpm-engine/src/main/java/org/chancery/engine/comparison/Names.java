@@ -31,7 +31,9 @@ final class Names {
 
     Names(ModelFiles before, ModelFiles after) {
         for (ModelFiles files : List.of(before, after)) {
-            files.ending("_zh_CN.properties").values().forEach(file -> read(file).ifPresent(chinese::putAll));
+            files.ending("_zh_CN.properties")
+                    .values()
+                    .forEach(file -> read(file).ifPresent(chinese::putAll));
             files.ending("_en.properties").values().forEach(file -> read(file).ifPresent(english::putAll));
         }
     }

@@ -82,8 +82,8 @@ final class Pairs<T> {
             places.put(later.get(before.get(place)), place);
         }
         Map<Object, List<T>> groups = new HashMap<>();
-        each((was, is) ->
-                groups.computeIfAbsent(group.apply(is), any -> new ArrayList<>()).add(is));
+        each((was, is) -> groups.computeIfAbsent(group.apply(is), any -> new ArrayList<>())
+                .add(is));
         groups.remove("");
         Set<T> moved = new HashSet<>();
         groups.values().forEach(members -> moved.addAll(outOfOrder(members, places)));

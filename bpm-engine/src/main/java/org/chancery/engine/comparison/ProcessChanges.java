@@ -109,17 +109,17 @@ final class ProcessChanges {
     /** Whether the cases that stand there cannot be taken over this difference. */
     private boolean strands(Part was, Part is, Fact.Difference difference) {
         return switch (difference.either().term()) {
-                    case "camunda:candidateGroups", "triggeredByEvent", "isExecutable" -> true;
-                    case "multiInstanceLoopCharacteristics" ->
-                        difference.cameOrWent()
-                                || isSequential(difference.was()) != isSequential(difference.is())
-                                || !after.waitsAt(is);
-                    case "camunda:type", "messageEventDefinition" ->
-                        ProcessParts.isExternal(was) != ProcessParts.isExternal(is);
-                    case "camunda:async", "camunda:asyncBefore", "camunda:asyncAfter" -> difference.is() == null;
-                    case "conditionalEventDefinition" -> difference.cameOrWent();
-                    default -> false;
-                };
+            case "camunda:candidateGroups", "triggeredByEvent", "isExecutable" -> true;
+            case "multiInstanceLoopCharacteristics" ->
+                difference.cameOrWent()
+                        || isSequential(difference.was()) != isSequential(difference.is())
+                        || !after.waitsAt(is);
+            case "camunda:type", "messageEventDefinition" ->
+                ProcessParts.isExternal(was) != ProcessParts.isExternal(is);
+            case "camunda:async", "camunda:asyncBefore", "camunda:asyncAfter" -> difference.is() == null;
+            case "conditionalEventDefinition" -> difference.cameOrWent();
+            default -> false;
+        };
     }
 
     private static boolean isSequential(Fact loop) {

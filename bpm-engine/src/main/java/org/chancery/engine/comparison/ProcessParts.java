@@ -60,7 +60,9 @@ final class ProcessParts {
     /** Said of the flow, it does not depend on the flow's id. */
     private void resolveDefault(Part element) {
         Part flow = byId.get(element.get("@default"));
-        if (flow != null && flow.kind.equals("sequenceFlow") && flow.get("@sourceRef").equals(element.id)) {
+        if (flow != null
+                && flow.kind.equals("sequenceFlow")
+                && flow.get("@sourceRef").equals(element.id)) {
             element.take("@default");
             flow.add("default", Fact.of("default-flow", "", false));
         }

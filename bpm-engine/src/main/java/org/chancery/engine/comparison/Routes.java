@@ -44,11 +44,17 @@ final class Routes {
         earlier = routes(before);
         later = routes(after);
         Map<Part, Part> next = new HashMap<>();
-        elements.removed().stream().filter(step -> passes(before, step)).forEach(step -> next.put(step, next(before, step)));
-        elements.added().stream().filter(step -> passes(after, step)).forEach(step -> next.put(step, next(after, step)));
+        elements.removed().stream()
+                .filter(step -> passes(before, step))
+                .forEach(step -> next.put(step, next(before, step)));
+        elements.added().stream()
+                .filter(step -> passes(after, step))
+                .forEach(step -> next.put(step, next(after, step)));
         List<Collection<Part>> attempts = new ArrayList<>(runs(next));
         elements.each((was, is) -> {
-            if (passes(before, was) && passes(after, is) && !neighbours(before, was).equals(neighbours(after, is))) {
+            if (passes(before, was)
+                    && passes(after, is)
+                    && !neighbours(before, was).equals(neighbours(after, is))) {
                 attempts.add(List.of(is));
             }
         });
@@ -147,7 +153,8 @@ final class Routes {
 
     /** Whether each route that leads past a step is one of the others too. */
     private static boolean fit(List<Route> routes, List<Route> others, Set<Part> steps) {
-        Map<List<Part>, Long> theirs = others.stream().collect(Collectors.groupingBy(Route::ends, Collectors.counting()));
+        Map<List<Part>, Long> theirs =
+                others.stream().collect(Collectors.groupingBy(Route::ends, Collectors.counting()));
         Map<List<Part>, Long> ours = routes.stream().collect(Collectors.groupingBy(Route::ends, Collectors.counting()));
         return routes.stream()
                 .filter(Route::lengthened)

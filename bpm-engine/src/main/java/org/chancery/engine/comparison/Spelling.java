@@ -62,7 +62,8 @@ final class Spelling {
             dmn/definitions/typeLanguage=https://www.omg.org/spec/DMN/20191111/FEEL/
             bpmn/camunda:in/local=false bpmn/camunda:out/local=false""".split("\\s+"));
 
-    private static final Set<String> VOID_IF_EMPTY = Set.of("text", "description", "documentation", "extensionElements");
+    private static final Set<String> VOID_IF_EMPTY =
+            Set.of("text", "description", "documentation", "extensionElements");
     private static final Set<String> UNTRIMMED =
             Set.of("camunda:string", "camunda:expression", "operaton:string", "operaton:expression");
     private static final Set<String> UNSAID = Set.of("text", "camunda:script");
@@ -168,7 +169,9 @@ final class Spelling {
                 text.append(part.getData());
             }
         }
-        return UNTRIMMED.contains(tag(element)) ? text.toString() : text.toString().trim();
+        return UNTRIMMED.contains(tag(element))
+                ? text.toString()
+                : text.toString().trim();
     }
 
     static List<Element> children(Element element) {

@@ -107,8 +107,12 @@ final class TableChanges {
 
     void tell() {
         tellColumns();
-        rules.removed().forEach(was -> row(before, was).withParticulars(entries(before, was)).tell("removed", OUTCOMES));
-        rules.added().forEach(is -> row(after, is).withParticulars(entries(after, is)).tell("added", OUTCOMES));
+        rules.removed()
+                .forEach(was ->
+                        row(before, was).withParticulars(entries(before, was)).tell("removed", OUTCOMES));
+        rules.added()
+                .forEach(
+                        is -> row(after, is).withParticulars(entries(after, is)).tell("added", OUTCOMES));
         Set<Part> moved = rules.moved(rule -> rule.kind);
         rules.each((was, is) -> {
             About row = row(after, is).formerly(was.id).with("wasRow", before.numbers.get(was));
@@ -136,7 +140,8 @@ final class TableChanges {
 
     private void tellColumns() {
         columns.removed().forEach(was -> column(before, was).tell("removed", OUTCOMES));
-        columns.added().forEach(is -> column(after, is).withParticulars(is.facts()).tell("added", OUTCOMES));
+        columns.added()
+                .forEach(is -> column(after, is).withParticulars(is.facts()).tell("added", OUTCOMES));
         Set<Part> moved = columns.moved(column -> column.kind);
         columns.each((was, is) -> {
             About column = column(after, is).formerly(was.id).with("wasColumn", before.numbers.get(was));

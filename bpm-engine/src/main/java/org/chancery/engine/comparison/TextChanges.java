@@ -50,7 +50,10 @@ record TextChanges(Telling telling, Set<String> asked) {
     void scenario(String before, String after) {
         record Line(int number, String text) {}
         List<List<Line>> files = List.of(before, after).stream()
-                .map(file -> file.lines().map(String::stripTrailing).filter(line -> !line.isEmpty()).toList())
+                .map(file -> file.lines()
+                        .map(String::stripTrailing)
+                        .filter(line -> !line.isEmpty())
+                        .toList())
                 .map(lines -> IntStream.range(0, lines.size())
                         .mapToObj(i -> new Line(i, lines.get(i)))
                         .toList())

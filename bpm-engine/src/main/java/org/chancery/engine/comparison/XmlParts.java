@@ -60,6 +60,7 @@ final class XmlParts {
 
     /** What is written in them is for people alone. */
     private static final Set<String> WORDS = Set.of("documentation", "description", "flowNodeRef");
+
     private static final Set<String> NAME_IS_A_LABEL = Set.of(
             "definitions",
             "collaboration",
@@ -85,7 +86,9 @@ final class XmlParts {
     XmlParts(Element root) {
         spelling = new Spelling(Stream.concat(
                 Stream.of(root),
-                Spelling.children(root).stream().filter(child -> !Drawing.is(child)).flatMap(Spelling::all)));
+                Spelling.children(root).stream()
+                        .filter(child -> !Drawing.is(child))
+                        .flatMap(Spelling::all)));
         Part file = new Part("", Spelling.tag(root), null);
         file.add("xmlns", Fact.of("standard", String.valueOf(root.getNamespaceURI()), false));
         parts.add(file);
@@ -111,7 +114,8 @@ final class XmlParts {
             part.add(path + "#text", Fact.of("text", Spelling.text(element), false));
         }
         List<Element> children = spelling.content(element);
-        Map<String, Long> counts = children.stream().collect(Collectors.groupingBy(Spelling::tag, Collectors.counting()));
+        Map<String, Long> counts =
+                children.stream().collect(Collectors.groupingBy(Spelling::tag, Collectors.counting()));
         boolean container = CONTAINERS.contains(Spelling.tag(element));
         for (Element child : children) {
             String tag = Spelling.tag(child);
@@ -141,7 +145,8 @@ final class XmlParts {
     /** Whether it holds nothing but its text. */
     private static boolean isBare(Element element) {
         return Spelling.children(element).isEmpty()
-                && Set.of("id", "textFormat").containsAll(Spelling.written(element).keySet());
+                && Set.of("id", "textFormat")
+                        .containsAll(Spelling.written(element).keySet());
     }
 
     private void note(Element detail, Part part, String path) {
@@ -149,8 +154,8 @@ final class XmlParts {
         String calledBy = CALLED_BY.getOrDefault(tag, "");
         String which = detail.getAttribute(calledBy);
         String shown = spelling.shown(detail, calledBy);
-        boolean words = (WORDS.contains(tag) || part.kind.equals("textAnnotation") && tag.equals("text"))
-                && isBare(detail);
+        boolean words =
+                (WORDS.contains(tag) || part.kind.equals("textAnnotation") && tag.equals("text")) && isBare(detail);
         part.add(
                 path + tag + (which.isEmpty() ? "" : " " + which),
                 new Fact(tag, which, spelling.exact(detail), shown, words && isPlain(shown)));

@@ -18,7 +18,8 @@ import java.util.Set;
  * @param publicFacts names of the facts that records tell; others are withheld
  * @param retention for how long after its end a case's personal data have to be kept, if the model says so
  */
-public record ProcessModel(Node process, Map<String, Node> nodes, Set<String> publicFacts, Optional<Duration> retention) {
+public record ProcessModel(
+        Node process, Map<String, Node> nodes, Set<String> publicFacts, Optional<Duration> retention) {
 
     /** A node and the elements that a token would pass on its way there, itself left out. */
     public record Way(Node at, List<String> skipped) {}

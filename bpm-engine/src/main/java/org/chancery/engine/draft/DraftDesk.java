@@ -40,7 +40,12 @@ public record DraftDesk(
     @Override
     public String begin(Actor actor, Edition.Deployed base, String title) {
         Analysts.mayWrite(actor);
-        return first(actor, base.service(), Optional.of(base), title, models.files(base).with(scenarios(base)));
+        return first(
+                actor,
+                base.service(),
+                Optional.of(base),
+                title,
+                models.files(base).with(scenarios(base)));
     }
 
     private Map<String, String> scenarios(Edition.Deployed base) {
@@ -161,7 +166,14 @@ public record DraftDesk(
             Bounds.atMost(place + 1, Bounds.MOST_COMMENTS, "workbench.too-many-comments");
             comments.insert(
                     new Comment(
-                            id, file, element, said, actor.personId(), clock.instant(), open.revision(), Optional.empty()),
+                            id,
+                            file,
+                            element,
+                            said,
+                            actor.personId(),
+                            clock.instant(),
+                            open.revision(),
+                            Optional.empty()),
                     place);
             tell(connection, transition("model-draft-commented", draft));
         });

@@ -39,7 +39,11 @@ public record DraftTable(Connection connection) {
 
     public void setState(String id, State state, Instant at) {
         Sql.change(
-                connection, "update CH_MODEL_DRAFT set STATE_ = ?, CHANGED_AT_ = ? where ID_ = ?", state.name(), at, id);
+                connection,
+                "update CH_MODEL_DRAFT set STATE_ = ?, CHANGED_AT_ = ? where ID_ = ?",
+                state.name(),
+                at,
+                id);
     }
 
     List<Draft> open() {

@@ -29,7 +29,8 @@ public record RevisionTable(Connection connection) {
                         row -> Map.entry(row.getString(1), Optional.ofNullable(row.getString(2))),
                         revision.draft(),
                         (long) revision.revision())
-                .forEach(change -> files.compute(change.getKey(), (file, before) -> change.getValue().orElse(null)));
+                .forEach(change -> files.compute(
+                        change.getKey(), (file, before) -> change.getValue().orElse(null)));
         TextTable texts = new TextTable(connection);
         files.replaceAll((file, hash) -> texts.get(hash));
         return new ModelFiles(files);
@@ -95,7 +96,8 @@ public record RevisionTable(Connection connection) {
 
     /** Names of the files that were added, changed or removed. */
     static List<String> changed(ModelFiles before, ModelFiles after) {
-        SortedSet<String> names = new TreeSet<>(before.with(after.texts()).texts().keySet());
+        SortedSet<String> names =
+                new TreeSet<>(before.with(after.texts()).texts().keySet());
         names.removeIf(name -> after.texts().containsKey(name)
                 && after.texts().get(name).equals(before.texts().get(name)));
         return List.copyOf(names);

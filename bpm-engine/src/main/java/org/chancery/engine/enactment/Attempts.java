@@ -87,10 +87,11 @@ public final class Attempts {
 
     synchronized void record(Actor actor, Way way) {
         Act.of(transactions, ledger, clock, actor, act -> {
-            List<Attempt> lately = ask(act.connection(), "where AT_ > ?", act.now().minus(SPAN));
+            List<Attempt> lately =
+                    ask(act.connection(), "where AT_ > ?", act.now().minus(SPAN));
             boolean citizen = actor.roles().stream().allMatch(Actor.Role.APPLICANT::equals);
-            boolean told = lately.stream()
-                    .anyMatch(one -> one.way() == way && one.by().equals(Optional.of(actor.personId())));
+            boolean told =
+                    lately.stream().anyMatch(one -> one.way() == way && one.by().equals(Optional.of(actor.personId())));
             if (!told && lately.size() < (citizen ? MOST_BEFORE_CITIZENS : MOST_IN_SPAN)) {
                 CaseTransitions.annotate(
                         act.connection(), insert(act.connection(), act.record(), actor.personId(), way));

@@ -119,7 +119,9 @@ public final class Commencement {
 
     private List<String> due() {
         Function<Connection, List<String>> question = main -> EnactmentTable.due(main, clock.instant());
-        return shard.isMain() ? transactions.run(question) : shard.copies().main().read(question);
+        return shard.isMain()
+                ? transactions.run(question)
+                : shard.copies().main().read(question);
     }
 
     private synchronized void commence(String id) {
@@ -133,10 +135,9 @@ public final class Commencement {
             act(approver, act -> {
                 Instant due = kept.due().orElseThrow();
                 ModelFiles files = files(act, approved);
-                Conditions.require(
-                        Conditions.unless(Told.isApproved(ledger, approved, files, due), "enactment.not-in-ledger")
-                                .or(() -> conditions.ofFiles(
-                                        act.connection(), approved.service(), approved.base(), files)));
+                Conditions.require(Conditions.unless(
+                                Told.isApproved(ledger, approved, files, due), "enactment.not-in-ledger")
+                        .or(() -> conditions.ofFiles(act.connection(), approved.service(), approved.base(), files)));
                 deploy(act, approved, due);
             });
         } catch (EngineException.NotPermitted | EngineException.ModelRefused | EngineException.Failed refusal) {
@@ -150,8 +151,7 @@ public final class Commencement {
 
     void deploy(Act act, Enactment approved, Instant due) {
         ModelFiles files = files(act, approved);
-        int version = OnlyEnacted.admitting(
-                () -> conditions.lineage().deploy(act.actor(), approved.service(), files));
+        int version = OnlyEnacted.admitting(() -> conditions.lineage().deploy(act.actor(), approved.service(), files));
         act.table().setVersion(approved.id(), version);
         act.step(approved.id(), approved.service(), State.IN_FORCE, "", Told.inForce(files.hash(), due));
     }

@@ -97,7 +97,9 @@ public final class EnactmentDesk implements Enactments {
     public void approve(Actor actor, String id) {
         Analysts.mayWrite(actor);
         require(bar(actor, id));
-        requireSound(actor, read(actor, table -> table.get(id)).enactment().evidence().revision());
+        requireSound(
+                actor,
+                read(actor, table -> table.get(id)).enactment().evidence().revision());
         commencement.act(actor, act -> {
             Enactment proposed = act.table().get(id).enactment();
             new DraftTable(act.connection()).lockOpen(proposed.draft());
@@ -125,7 +127,8 @@ public final class EnactmentDesk implements Enactments {
     public void withdraw(Actor actor, String id) {
         change(actor, id, State.PROPOSED, (act, kept) -> {
             Enactment proposed = kept.enactment();
-            String editor = new DraftTable(act.connection()).get(proposed.draft()).editor();
+            String editor =
+                    new DraftTable(act.connection()).get(proposed.draft()).editor();
             require(unless(List.of(proposed.proposer(), editor).contains(actor.personId()), "enactment.not-yours"));
             act.step(proposed, State.WITHDRAWN, "");
         });
@@ -185,7 +188,8 @@ public final class EnactmentDesk implements Enactments {
                         .flatMap(state -> table.in(state).stream())
                         .map(Kept::enactment)
                         .filter(one -> one.state() != State.FAILED || isUnmended(table, one))
-                        .sorted(Comparator.comparing(one -> one.steps().getFirst().at()))
+                        .sorted(Comparator.comparing(
+                                one -> one.steps().getFirst().at()))
                         .toList());
     }
 

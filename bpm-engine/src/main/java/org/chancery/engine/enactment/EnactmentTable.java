@@ -130,7 +130,8 @@ record EnactmentTable(Connection connection, Ledger ledger) {
     }
 
     void setDates(String id, Instant due, Optional<Instant> migration) {
-        Sql.change(connection, "update CH_ENACTMENT set DUE_AT_ = ?, MIGRATE_AT_ = ? where ID_ = ?", due, migration, id);
+        Sql.change(
+                connection, "update CH_ENACTMENT set DUE_AT_ = ?, MIGRATE_AT_ = ? where ID_ = ?", due, migration, id);
     }
 
     void setVersion(String id, int version) {

@@ -25,7 +25,8 @@ record ShippedServices(List<ServiceBundle> services, DeployedModels models, Line
         for (ServiceBundle service : services) {
             switch (turn.read(table -> standing(table, service))) {
                 case NEW -> models.deploy(service.name(), service.resources());
-                case HELD_BACK -> attempts.heldBack(service.name(), files(service).hash());
+                case HELD_BACK ->
+                    attempts.heldBack(service.name(), files(service).hash());
                 case KNOWN -> {}
             }
         }

@@ -39,9 +39,7 @@ final class Told {
         terms.cutOver().ifPresent(day -> told.put("cutOver", day.toString()));
         told.put("renamed", terms.renamed());
         told.put("warnings", evidence.warnings());
-        told.put(
-                "changes",
-                Stream.of(Severity.values()).collect(Collectors.toMap(Severity::name, evidence::changes)));
+        told.put("changes", Stream.of(Severity.values()).collect(Collectors.toMap(Severity::name, evidence::changes)));
         told.put("scenarios", Map.of("passed", evidence.scenarios().size(), "files", scenarios(files)));
         evidence.backtest().ifPresent(backtest -> told.put("backtest", figures(backtest)));
         return told;

@@ -140,7 +140,8 @@ public record FormSchema(String id, List<FormField> fields) {
             String type = component.path("type").asText();
             if ("group".equals(type)) {
                 if (!component.path("path").asText("").isEmpty()) {
-                    throw new Malformed("form.group-path", component.path("path").asText());
+                    throw new Malformed(
+                            "form.group-path", component.path("path").asText());
                 }
                 fields.addAll(fields(component.path("components")));
             } else if (!STATIC.contains(type)) {

@@ -26,7 +26,12 @@ record Plan(Map<String, Step> steps, Map<String, String> targets) {
             Set<String> groups = process.taskGroups().getOrDefault(step.id(), Set.of());
             plan.steps.put(
                     step.id(),
-                    new Step(step.id(), step.name(), kind(step), groups.stream().sorted().toList(), step.target()));
+                    new Step(
+                            step.id(),
+                            step.name(),
+                            kind(step),
+                            groups.stream().sorted().toList(),
+                            step.target()));
         }
         process.flows().forEach(flow -> plan.targets.put(flow.id(), flow.target()));
         return plan;

@@ -76,8 +76,7 @@ final class Reading {
             case "released" -> stay.ifPresent(one -> hold(told, one, Act.RELEASED));
             case "moved" -> stay.ifPresent(one -> one.step = plan.steps().getOrDefault(element, one.step));
             case "taken" -> take(element, plan);
-            case "decision" ->
-                Optional.ofNullable(latest.get(element)).ifPresent(one -> one.rulings.add(ruling(told)));
+            case "decision" -> Optional.ofNullable(latest.get(element)).ifPresent(one -> one.rulings.add(ruling(told)));
             default -> {}
         }
         Told.texts(told.own().path("flows")).forEach(flow -> take(flow, plan));

@@ -1,11 +1,11 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.EngineConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Checks;
+import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;

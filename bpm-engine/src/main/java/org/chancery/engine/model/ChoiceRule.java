@@ -71,14 +71,16 @@ final class ChoiceRule implements Rule {
                     .filter(at -> at.getAttribute("name").equals(variable))
                     .map(at -> at.getTextContent().strip())
                     .findFirst();
-            Decision table = Bpmn.extension(step, "decisionRef").map(tables::get).orElse(null);
+            Decision table =
+                    Bpmn.extension(step, "decisionRef").map(tables::get).orElse(null);
             if (table == null) {
                 return mapped.isPresent() ? Stream.empty() : options(step, variable);
             }
             if (mapped.isPresent()) {
                 Matcher output = OUTPUT.matcher(mapped.get());
-                List<String> names =
-                        table.outputs().stream().map(Decision.Column::expression).toList();
+                List<String> names = table.outputs().stream()
+                        .map(Decision.Column::expression)
+                        .toList();
                 return output.matches()
                         ? results(table, names.indexOf(output.group(output.group(1) == null ? 2 : 1)))
                         : Stream.empty();

@@ -1,7 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.Edition;
-import org.chancery.engine.ModelFiles;
 import java.io.ByteArrayInputStream;
 import java.time.Instant;
 import java.util.Comparator;
@@ -10,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Edition;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Models;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casefile.Transactions;

@@ -169,9 +169,10 @@ final class Examination {
 
     private static Optional<String> begunBy(String message) {
         CommandContext context = Context.getCommandContext();
-        return Optional.ofNullable(
-                        context.getEventSubscriptionManager().findMessageStartEventSubscriptionByNameAndTenantId(message, null))
-                .map(start -> context.getProcessDefinitionManager().findLatestProcessDefinitionById(start.getConfiguration()))
+        return Optional.ofNullable(context.getEventSubscriptionManager()
+                        .findMessageStartEventSubscriptionByNameAndTenantId(message, null))
+                .map(start ->
+                        context.getProcessDefinitionManager().findLatestProcessDefinitionById(start.getConfiguration()))
                 .map(ProcessDefinition::getKey);
     }
 

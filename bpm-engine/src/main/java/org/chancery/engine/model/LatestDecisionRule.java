@@ -12,7 +12,9 @@ final class LatestDecisionRule implements Rule {
         return files.processes().stream()
                 .flatMap(file -> Bpmn.all(file.root())
                         .filter(at -> Bpmn.extension(at, "decisionRef").isPresent())
-                        .filter(at -> Bpmn.extension(at, "decisionRefBinding").orElse("latest").equals("latest"))
+                        .filter(at -> Bpmn.extension(at, "decisionRefBinding")
+                                .orElse("latest")
+                                .equals("latest"))
                         .map(at -> Rule.finding(file, at, "model.latest-decision", Map.of())));
     }
 }

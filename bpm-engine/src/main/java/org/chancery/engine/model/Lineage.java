@@ -103,20 +103,24 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
         Predicate<Source> other = source -> !own.equals(Optional.of(source.deployment()));
         Stream<String> processes = processes(drafted).stream()
                 .filter(key -> source(connection, PROCESSES, key).filter(other).isPresent());
-        Stream<String> decisions = readable(drafted, ".dmn").flatMap(file -> decisions(file)
-                .filter(key -> source(connection, DECISIONS, key)
-                        .filter(other)
-                        .flatMap(source -> files.text(source.deployment(), source.file()))
-                        .filter(text -> !text.equals(drafted.texts().get(file.name())))
-                        .filter(text -> !own.flatMap(id -> files.text(id, file.name()))
-                                .equals(Optional.of(text)))
-                        .isPresent()));
+        Stream<String> decisions = readable(drafted, ".dmn")
+                .flatMap(file -> decisions(file)
+                        .filter(key -> source(connection, DECISIONS, key)
+                                .filter(other)
+                                .flatMap(source -> files.text(source.deployment(), source.file()))
+                                .filter(text -> !text.equals(drafted.texts().get(file.name())))
+                                .filter(text -> !own.flatMap(id -> files.text(id, file.name()))
+                                        .equals(Optional.of(text)))
+                                .isPresent()));
         return Stream.concat(processes, decisions).toList();
     }
 
     /** Whether just these files were ever deployed as one. */
     public boolean wasDeployed(Connection connection, Map<String, byte[]> resources) {
-        return Sql.ask(connection, "select ID_ from ACT_RE_DEPLOYMENT order by DEPLOY_TIME_ desc", row -> row.getString(1))
+        return Sql.ask(
+                        connection,
+                        "select ID_ from ACT_RE_DEPLOYMENT order by DEPLOY_TIME_ desc",
+                        row -> row.getString(1))
                 .stream()
                 .map(files::files)
                 .anyMatch(there -> there.keySet().equals(resources.keySet())
@@ -143,7 +147,8 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
     private static Optional<Source> source(Connection connection, String table, String key) {
         return Sql.ask(
                         connection,
-                        "select DEPLOYMENT_ID_, RESOURCE_NAME_ from " + table + " where KEY_ = ? order by VERSION_ desc",
+                        "select DEPLOYMENT_ID_, RESOURCE_NAME_ from " + table
+                                + " where KEY_ = ? order by VERSION_ desc",
                         row -> new Source(row.getString(1), row.getString(2)),
                         key)
                 .stream()
@@ -161,7 +166,8 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
         try {
             DeploymentBuilder deployment =
                     engine.getRepositoryService().createDeployment().name(service);
-            next.resources().forEach((name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
+            next.resources()
+                    .forEach((name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
             return deployment.deployWithResult().getDeployedProcessDefinitions().stream()
                     .filter(definition -> definition.getKey().equals(service))
                     .mapToInt(ProcessDefinition::getVersion)

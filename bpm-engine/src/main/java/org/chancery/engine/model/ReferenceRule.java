@@ -48,7 +48,8 @@ final class ReferenceRule implements Rule {
                                                 files.forms().keySet()),
                                         missing(file, at, "decision", Bpmn.extension(at, "decisionRef"), decisions),
                                         called(at)
-                                                .filter(key -> isBoundHere(at) || !files.known().test(key))
+                                                .filter(key -> isBoundHere(at)
+                                                        || !files.known().test(key))
                                                 .flatMap(key ->
                                                         missing(file, at, "process", Optional.of(key), processes)))
                                 .flatMap(Optional::stream)));

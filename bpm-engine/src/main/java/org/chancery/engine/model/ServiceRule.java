@@ -41,13 +41,15 @@ final class ServiceRule implements Rule {
                 TemplateRule.of(process).forEach((id, template) -> templates.put(file.name() + "#" + id, template));
             });
         }
-        Function<Element, ModelFile> file = at -> fileOf.get(at.getOwnerDocument().getDocumentElement());
+        Function<Element, ModelFile> file =
+                at -> fileOf.get(at.getOwnerDocument().getDocumentElement());
         Function<Element, Stream<Effects>> effects = at -> Stream.concat(
                 Optional.ofNullable(templates.get(file.apply(at).name() + "#" + at.getAttribute("id")))
                         .map(Template::effects)
                         .stream(),
                 called(at).flatMap(name -> Stream.ofNullable(works.get(name))));
-        boolean followedUp = processes.containsKey(Ratings.FOLLOW_UP) || files.known().test(Ratings.FOLLOW_UP);
+        boolean followedUp =
+                processes.containsKey(Ratings.FOLLOW_UP) || files.known().test(Ratings.FOLLOW_UP);
         Ways.Effort effort = new Ways.Effort();
         Function<Element, Stream<Fault>> faults = process -> {
             try {
@@ -107,9 +109,10 @@ final class ServiceRule implements Rule {
                     .flatMap(Function.identity())
                     .toList();
             return ways.reached(machines, ServiceRule::isOfADepartment).stream()
-                    .filter(at -> effects.apply(at).anyMatch(one -> one.statuses().contains(Status.REFUSED)))
-                    .filter(at -> ways.reached(List.of(at), none -> false).stream()
-                            .noneMatch(ServiceRule::isOfADepartment))
+                    .filter(at ->
+                            effects.apply(at).anyMatch(one -> one.statuses().contains(Status.REFUSED)))
+                    .filter(at ->
+                            ways.reached(List.of(at), none -> false).stream().noneMatch(ServiceRule::isOfADepartment))
                     .map(at -> new Fault(at, "service.refused-by-machine"));
         }
 
@@ -138,7 +141,8 @@ final class ServiceRule implements Rule {
 
     private static boolean isService(Element process) {
         return Bpmn.children(process)
-                .anyMatch(at -> Bpmn.is(at, "startEvent") && FormReference.of(at).isPresent());
+                .anyMatch(
+                        at -> Bpmn.is(at, "startEvent") && FormReference.of(at).isPresent());
     }
 
     private static Stream<Element> processes(ModelFile file) {

@@ -36,12 +36,17 @@ final class StartMessageRule implements Rule {
         Map<String, String> takers = new HashMap<>();
         List<Finding> findings = new ArrayList<>();
         files.processes().stream().flatMap(StartMessageRule::starts).forEach(start -> {
-            String taker = takers.computeIfAbsent(start.message(), name -> begun.apply(name)
-                    .filter(key -> !replaced.contains(key))
-                    .orElse(start.process()));
+            String taker = takers.computeIfAbsent(
+                    start.message(),
+                    name -> begun.apply(name)
+                            .filter(key -> !replaced.contains(key))
+                            .orElse(start.process()));
             if (!taker.equals(start.process())) {
                 findings.add(finding(
-                        start.file(), start.event(), "model.start-message", Map.of("name", start.message(), "process", taker)));
+                        start.file(),
+                        start.event(),
+                        "model.start-message",
+                        Map.of("name", start.message(), "process", taker)));
             }
         });
         return findings.stream();
@@ -56,10 +61,12 @@ final class StartMessageRule implements Rule {
         Bpmn.children(file.root())
                 .filter(at -> Bpmn.is(at, "message") && !at.getAttribute("name").isEmpty())
                 .forEach(at -> names.put(at.getAttribute("id"), at.getAttribute("name")));
-        return processes(file).flatMap(process -> Bpmn.children(process)
-                .filter(at -> Bpmn.is(at, "startEvent"))
-                .flatMap(event -> Bpmn.children(event)
-                        .flatMap(definition -> Stream.ofNullable(names.get(definition.getAttribute("messageRef"))))
-                        .map(name -> new Start(file, process.getAttribute("id"), event, name))));
+        return processes(file)
+                .flatMap(process -> Bpmn.children(process)
+                        .filter(at -> Bpmn.is(at, "startEvent"))
+                        .flatMap(event -> Bpmn.children(event)
+                                .flatMap(definition ->
+                                        Stream.ofNullable(names.get(definition.getAttribute("messageRef"))))
+                                .map(name -> new Start(file, process.getAttribute("id"), event, name))));
     }
 }

@@ -32,7 +32,8 @@ public sealed interface Template extends Work {
             if (holder.filter(context.caseNumber()::equals).isPresent()) {
                 return; // a case that comes here again keeps its number
             }
-            String number = prefix + String.format(Locale.ROOT, "%06d", context.registers().next(name));
+            String number = prefix
+                    + String.format(Locale.ROOT, "%06d", context.registers().next(name));
             if (!context.registers().enter(name, number, context.caseNumber())) {
                 throw new IllegalStateException("the register " + register + " has this number already");
             }

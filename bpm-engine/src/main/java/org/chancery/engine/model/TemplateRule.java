@@ -39,8 +39,9 @@ final class TemplateRule implements Rule {
     @Override
     public Stream<Finding> check(Files files) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.all(file.root()).flatMap(at -> wrong(at).stream()
-                        .map(property -> Rule.finding(file, at, "model.template." + property, Map.of()))));
+                .flatMap(file -> Bpmn.all(file.root())
+                        .flatMap(at -> wrong(at).stream()
+                                .map(property -> Rule.finding(file, at, "model.template." + property, Map.of()))));
     }
 
     private static Optional<String> wrong(Element at) {

@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import java.util.stream.Collectors;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
@@ -153,7 +153,8 @@ final class Ways {
                 }
             } else if (Bpmn.is(at, "intermediateThrowEvent") && !link(at).isEmpty()) {
                 within(scope)
-                        .filter(other -> Bpmn.is(other, "intermediateCatchEvent") && link(other).equals(link(at)))
+                        .filter(other -> Bpmn.is(other, "intermediateCatchEvent")
+                                && link(other).equals(link(at)))
                         .forEach(other -> add(at, other, true));
             } else if (content(at) instanceof Element content) {
                 inner.add(content);
@@ -205,7 +206,8 @@ final class Ways {
         return Bpmn.is(end, "endEvent")
                 && !Bpmn.is((Element) end.getParentNode(), "process")
                 && Bpmn.children(end)
-                        .anyMatch(kind -> Bpmn.is(kind, "errorEventDefinition") || Bpmn.is(kind, "cancelEventDefinition"));
+                        .anyMatch(kind ->
+                                Bpmn.is(kind, "errorEventDefinition") || Bpmn.is(kind, "cancelEventDefinition"));
     }
 
     private static boolean interrupts(Element event) {

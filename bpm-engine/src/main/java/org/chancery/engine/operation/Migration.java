@@ -67,7 +67,8 @@ final class Migration {
                 .build()
                 .getInstructions()
                 .forEach(one -> alike.put(one.getSourceActivityId(), one.getTargetActivityId()));
-        this.rules = new MappingRules(DrawnProcess.of(files, from), DrawnProcess.of(files, to), alike, request.renamed());
+        this.rules =
+                new MappingRules(DrawnProcess.of(files, from), DrawnProcess.of(files, to), alike, request.renamed());
         this.mapped = rules.mapped();
     }
 

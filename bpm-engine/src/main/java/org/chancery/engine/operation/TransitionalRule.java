@@ -62,7 +62,9 @@ public record TransitionalRule(String enactment, String proposer, Actor approver
                 && List.of(old.tag(), old.parent(), old.tie(), old.many())
                         .equals(List.of(now.tag(), now.parent(), now.tie(), now.many()))
                 && (old.kind() == Kind.TIMER) == (now.kind() == Kind.TIMER)
-                && (!before.containsKey(old.parent()) || old.parent().equals(id) || isAlike(old.parent(), before, after));
+                && (!before.containsKey(old.parent())
+                        || old.parent().equals(id)
+                        || isAlike(old.parent(), before, after));
     }
 
     /** How many cases of one shard stand at which element of a version. */
@@ -86,8 +88,9 @@ public record TransitionalRule(String enactment, String proposer, Actor approver
     public boolean orderNext(Connection connection, String shard, Instant now) {
         BatchTable table = new BatchTable(connection);
         List<Batch> before = batches(connection, enactment);
-        Set<String> ordered =
-                before.stream().flatMap(batch -> table.cases(batch.id()).stream()).collect(Collectors.toSet());
+        Set<String> ordered = before.stream()
+                .flatMap(batch -> table.cases(batch.id()).stream())
+                .collect(Collectors.toSet());
         List<Item> items = new CaseCounts(connection)
                 .reachedBy(migration).stream()
                         .filter(number -> !ordered.contains(number))

@@ -29,7 +29,8 @@ record Expectation(Line line, PlayedCase seen, Moments moments, long actedAt) {
             case HAPPENED -> same(Integer.parseInt(line.blank(1)), times(first));
             case NEVER -> same(0, times(first));
             case ROWS -> same(sorted(line.words(1)), sorted(rows(first)));
-            case STATUS -> same(line.oneOf(0, Cases.Status.class), seen.summary().status());
+            case STATUS ->
+                same(line.oneOf(0, Cases.Status.class), seen.summary().status());
             case TITLE -> same(first, seen.summary().title());
             case PROMISED -> at(first, seen.summary().promised());
             case STATUTORY -> at(first, seen.summary().statutory());

@@ -59,7 +59,8 @@ record Jobs(Premises premises) {
             jobs.executeJob(job.getId());
         } catch (RuntimeException e) {
             Optional<String> step = Optional.ofNullable(job.getJobDefinitionId())
-                    .map(id -> jobs.createJobDefinitionQuery().jobDefinitionId(id).singleResult())
+                    .map(id ->
+                            jobs.createJobDefinitionQuery().jobDefinitionId(id).singleResult())
                     .map(definition -> definition.getActivityId());
             throw GateRefused.reason(e)
                     .map(RuntimeException.class::cast)

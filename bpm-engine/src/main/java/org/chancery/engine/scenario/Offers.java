@@ -54,9 +54,10 @@ record Offers(Play play) {
         Stream<String> persons = group.isEmpty()
                 ? Stream.of(Cast.APPLICANT.organisation())
                 : IntStream.rangeClosed(1, MOST_PERSONS).mapToObj(n -> n == 1 ? group : group + "#" + n);
-        return persons.filter(who -> premises.transactions().run(connection -> TaskRights.of(task.getId(), Cast.named(who))
-                        .filter(TaskRights::mayTake)
-                        .isPresent()))
+        return persons.filter(who -> premises.transactions()
+                        .run(connection -> TaskRights.of(task.getId(), Cast.named(who))
+                                .filter(TaskRights::mayTake)
+                                .isPresent()))
                 .findFirst()
                 .map(who -> {
                     Tasks.Detail open = premises.tasks().open(Cast.named(who), task.getId());
@@ -82,9 +83,11 @@ record Offers(Play play) {
 
     /** For those who have no form: a line of text for each name. */
     private static String form(Set<String> names) {
-        ObjectNode form = JsonNodeFactory.instance.objectNode().put("type", "default").put("id", "report");
+        ObjectNode form =
+                JsonNodeFactory.instance.objectNode().put("type", "default").put("id", "report");
         ArrayNode fields = form.putArray("components");
-        names.forEach(name -> fields.addObject().put("type", "textfield").put("key", name).put("label", name));
+        names.forEach(name ->
+                fields.addObject().put("type", "textfield").put("key", name).put("label", name));
         return form.toString();
     }
 }

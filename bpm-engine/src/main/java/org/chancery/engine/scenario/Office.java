@@ -70,14 +70,18 @@ public final class Office {
     /** Until a case is filed, the clock may also be set back. */
     public void clock(Instant now) {
         if (!cases.isEmpty() && now.isBefore(premises.clock().instant())) {
-            throw new Unmet("scenario.clock-back", "now", premises.moments().write(premises.clock().instant()));
+            throw new Unmet(
+                    "scenario.clock-back",
+                    "now",
+                    premises.moments().write(premises.clock().instant()));
         }
         jobs.passTo(now);
     }
 
     public void file(String service, Map<String, Object> values) {
         Map<String, Object> sent = Values.forForm(fields(startForm(service)), values);
-        opened(premises.cases().start(Cast.APPLICANT, service, sent, UUID.randomUUID().toString()));
+        opened(premises.cases()
+                .start(Cast.APPLICANT, service, sent, UUID.randomUUID().toString()));
         jobs.settle();
     }
 
@@ -105,7 +109,10 @@ public final class Office {
                 .orElseThrow(() -> current().open().contains(step)
                         ? new Unmet("scenario.not-theirs", "step", step, "who", who)
                         : notOpen(step));
-        tasks.complete(actor, task.id(), Values.forForm(fields(tasks.open(actor, task.id()).form()), values));
+        tasks.complete(
+                actor,
+                task.id(),
+                Values.forForm(fields(tasks.open(actor, task.id()).form()), values));
         jobs.settle();
     }
 
@@ -113,9 +120,12 @@ public final class Office {
     void work(String step, Map<String, Object> values) {
         ExternalTask task = workAt(step);
         Set<String> listed = results(task);
-        values.keySet().stream().filter(name -> !listed.contains(name)).findFirst().ifPresent(name -> {
-            throw new Unmet("scenario.one-of", "word", name, "words", new TreeSet<>(listed));
-        });
+        values.keySet().stream()
+                .filter(name -> !listed.contains(name))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new Unmet("scenario.one-of", "word", name, "words", new TreeSet<>(listed));
+                });
         report(task, (work, worker) -> work.complete(task.getId(), worker, Values.asVariables(values)));
     }
 
@@ -158,9 +168,11 @@ public final class Office {
                         message,
                         "words",
                         awaited.stream().map(EventSubscription::getEventName).toList()));
-        as(Cast.worker(message), () -> premises.engine()
-                .getRuntimeService()
-                .messageEventReceived(message, execution, Values.asVariables(values)));
+        as(
+                Cast.worker(message),
+                () -> premises.engine()
+                        .getRuntimeService()
+                        .messageEventReceived(message, execution, Values.asVariables(values)));
         jobs.settle();
     }
 
@@ -178,10 +190,12 @@ public final class Office {
     }
 
     private void as(Actor actor, Runnable act) {
-        Acting.as(actor, () -> premises.transactions().run(connection -> {
-            act.run();
-            return actor;
-        }));
+        Acting.as(
+                actor,
+                () -> premises.transactions().run(connection -> {
+                    act.run();
+                    return actor;
+                }));
     }
 
     private Unmet notOpen(String step) {

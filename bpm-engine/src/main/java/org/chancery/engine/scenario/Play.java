@@ -101,7 +101,8 @@ public final class Play {
     }
 
     private Map<String, Object> asUsual(Line line) {
-        return Values.over(usual.orElseThrow(() -> new Unmet("scenario.no-usual")).values(), line.values());
+        return Values.over(
+                usual.orElseThrow(() -> new Unmet("scenario.no-usual")).values(), line.values());
     }
 
     private static int number(Line line) {

@@ -77,20 +77,22 @@ public final class PlayedCase {
 
     List<Task> tasks() {
         return instances()
-                .flatMap(id -> premises.engine().getTaskService().createTaskQuery().processInstanceId(id).list().stream())
+                .flatMap(id ->
+                        premises.engine().getTaskService().createTaskQuery().processInstanceId(id).list().stream())
                 .sorted(Comparator.comparing(Task::getTaskDefinitionKey))
                 .toList();
     }
 
     List<ExternalTask> work() {
         return instances()
-                .flatMap(id -> premises
-                        .engine()
-                        .getExternalTaskService()
-                        .createExternalTaskQuery()
-                        .processInstanceId(id)
-                        .list()
-                        .stream())
+                .flatMap(
+                        id -> premises
+                                .engine()
+                                .getExternalTaskService()
+                                .createExternalTaskQuery()
+                                .processInstanceId(id)
+                                .list()
+                                .stream())
                 .toList();
     }
 
@@ -119,7 +121,13 @@ public final class PlayedCase {
 
     /** Its own process and all that it called, as far as they run. */
     private Stream<String> instances() {
-        return premises.engine().getRuntimeService().createProcessInstanceQuery().rootProcessInstanceId(root()).list().stream()
+        return premises
+                .engine()
+                .getRuntimeService()
+                .createProcessInstanceQuery()
+                .rootProcessInstanceId(root())
+                .list()
+                .stream()
                 .map(instance -> instance.getId());
     }
 
@@ -134,7 +142,8 @@ public final class PlayedCase {
     boolean knows(String element) {
         return inForce()
                 .map(process -> premises.models().diagram(process.getId()))
-                .anyMatch(Pattern.compile("\\sid\\s*=\\s*[\"']" + Pattern.quote(element) + "[\"']").asPredicate());
+                .anyMatch(Pattern.compile("\\sid\\s*=\\s*[\"']" + Pattern.quote(element) + "[\"']")
+                        .asPredicate());
     }
 
     private Stream<ProcessDefinition> inForce() {
@@ -149,7 +158,8 @@ public final class PlayedCase {
     List<String> reached(long from) {
         Set<String> processes = inForce().map(ProcessDefinition::getKey).collect(Collectors.toSet());
         return trail().stream()
-                .filter(step -> step.leaf() >= from && Set.of("started", "passed").contains(step.transition()))
+                .filter(step ->
+                        step.leaf() >= from && Set.of("started", "passed").contains(step.transition()))
                 .map(Step::element)
                 .filter(element -> !element.isEmpty() && !element.contains("#") && !processes.contains(element))
                 .toList();
@@ -158,7 +168,8 @@ public final class PlayedCase {
     /** The leaves in which an element had one of these transitions. */
     List<Long> leaves(String element, String... transitions) {
         return trail().stream()
-                .filter(step -> step.element().equals(element) && List.of(transitions).contains(step.transition()))
+                .filter(step ->
+                        step.element().equals(element) && List.of(transitions).contains(step.transition()))
                 .map(Step::leaf)
                 .toList();
     }
@@ -170,7 +181,9 @@ public final class PlayedCase {
             if (step.leaf() >= from
                     && step.details().get("decision") instanceof Map<?, ?> decision
                     && decision.get("rules") instanceof List<?> hit) {
-                rows.put(decision.get("key").toString(), hit.stream().map(Object::toString).toList());
+                rows.put(
+                        decision.get("key").toString(),
+                        hit.stream().map(Object::toString).toList());
             }
         }
         return rows;
@@ -185,7 +198,8 @@ public final class PlayedCase {
         }
         long first = trail().getFirst().leaf();
         long last = trail().getLast().leaf();
-        Set<String> names = new HashSet<>(Conformance.casesIn(last, ledger.leaf(last).publicPart()));
+        Set<String> names =
+                new HashSet<>(Conformance.casesIn(last, ledger.leaf(last).publicPart()));
         names.retainAll(Conformance.casesIn(first, ledger.leaf(first).publicPart()));
         return summary().statutory().isPresent()
                 && !names.isEmpty()

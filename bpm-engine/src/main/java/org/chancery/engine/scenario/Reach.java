@@ -74,7 +74,9 @@ final class Reach {
         return switch (tag) {
             case "rule" -> Optional.of(Part.Kind.RULE);
             case "sequenceFlow" -> Optional.of(Part.Kind.FLOW);
-            default -> Optional.of(Part.Kind.ELEMENT).filter(element -> ELEMENT.matcher(tag).matches());
+            default ->
+                Optional.of(Part.Kind.ELEMENT)
+                        .filter(element -> ELEMENT.matcher(tag).matches());
         };
     }
 

@@ -36,7 +36,8 @@ record Recording(Play play, String language) {
 
     private List<String> said(Move move) {
         return switch (move) {
-            case Move.Wait(Instant until) -> List.of(say(Sentence.TIME, moments().write(until)));
+            case Move.Wait(Instant until) ->
+                List.of(say(Sentence.TIME, moments().write(until)));
             case Move.Take(Offer offer, Map<String, Object> values) ->
                 Stream.concat(Stream.of(sentence(offer)), entered(offer, values).map(INDENT::concat))
                         .toList();
@@ -82,8 +83,13 @@ record Recording(Play play, String language) {
             lines.add(summary.promised()
                     .map(due -> say(Sentence.PROMISED, moments().write(due)))
                     .orElseGet(() -> say(Sentence.NO_DEADLINE)));
-            summary.statutory().ifPresent(due -> lines.add(say(Sentence.STATUTORY, moments().write(due))));
-            lines.add(summary.ended().isPresent() ? say(Sentence.ENDED) : say(Sentence.OPEN, String.join(" ", seen.open())));
+            summary.statutory()
+                    .ifPresent(
+                            due -> lines.add(say(Sentence.STATUTORY, moments().write(due))));
+            lines.add(
+                    summary.ended().isPresent()
+                            ? say(Sentence.ENDED)
+                            : say(Sentence.OPEN, String.join(" ", seen.open())));
         });
         return lines;
     }

@@ -30,14 +30,17 @@ public final class Scenario {
         }
 
         List<String> words(int index) {
-            return blank(index).isBlank() ? List.of() : List.of(blank(index).strip().split("[ ,，、]+"));
+            return blank(index).isBlank()
+                    ? List.of()
+                    : List.of(blank(index).strip().split("[ ,，、]+"));
         }
 
         <E extends Enum<E>> E oneOf(int index, Class<E> type) {
             return EnumSet.allOf(type).stream()
                     .filter(constant -> constant.name().equalsIgnoreCase(blank(index)))
                     .findFirst()
-                    .orElseThrow(() -> new Unmet("scenario.one-of", "word", blank(index), "words", EnumSet.allOf(type)));
+                    .orElseThrow(
+                            () -> new Unmet("scenario.one-of", "word", blank(index), "words", EnumSet.allOf(type)));
         }
     }
 
@@ -86,7 +89,8 @@ public final class Scenario {
                 .flatMap(sentence -> sentence.blanks(text).stream()
                         .map(blanks -> new Line(number, text, sentence, blanks, new LinkedHashMap<>())))
                 .findFirst()
-                .orElseThrow(() -> new Unmet("scenario.not-understood", "like", String.join(" · ", Sentence.like(text))));
+                .orElseThrow(
+                        () -> new Unmet("scenario.not-understood", "like", String.join(" · ", Sentence.like(text))));
     }
 
     List<Line> lines() {

@@ -67,7 +67,10 @@ public final class ScenarioDesk implements Scenarios {
         List<ModelFiles> others = others(tried);
         SortedMap<String, Scenario> scenarios = new TreeMap<>();
         files.ending(ModelFiles.SCENARIO).forEach((file, text) -> scenarios.put(file, new Scenario(text)));
-        scenarios.entrySet().removeIf(one -> !chosen.contains(one.getKey()) || one.getValue().isOnlyUsual());
+        scenarios
+                .entrySet()
+                .removeIf(
+                        one -> !chosen.contains(one.getKey()) || one.getValue().isOnlyUsual());
         List<Result> results = new ArrayList<>();
         Optional<Failure> hopeless = Optional.empty();
         for (Map.Entry<String, Scenario> one : scenarios.entrySet()) {
@@ -133,7 +136,8 @@ public final class ScenarioDesk implements Scenarios {
                         T result = use.apply(new Trial(engine, tried));
                         return () -> result;
                     } catch (ModelRefused refused) {
-                        return () -> failed.apply(Unmet.because(refused, "scenario.files-refused").at(0, ""));
+                        return () -> failed.apply(
+                                Unmet.because(refused, "scenario.files-refused").at(0, ""));
                     } catch (InvalidInput invalid) { // told outside the turn: the engine is sound, and is kept
                         return () -> {
                             throw invalid;

@@ -148,7 +148,8 @@ enum Sentence {
                     case "<date time>", "<日期 时间>" -> "(\\S+ \\S+)";
                     case "<number>", "<数目>" -> "(\\d{1,4})";
                     case "<steps>", "<rows>", "<text>", "<各环节>", "<各规则>", "<文字>" -> "(.+)";
-                    default -> part.startsWith("<") ? "(\\S+)" : Pattern.quote(part).replace("： ", "：\\E ?\\Q");
+                    default ->
+                        part.startsWith("<") ? "(\\S+)" : Pattern.quote(part).replace("： ", "：\\E ?\\Q");
                 })
                 .collect(Collectors.joining()));
     }

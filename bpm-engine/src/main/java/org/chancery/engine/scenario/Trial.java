@@ -82,7 +82,8 @@ final class Trial {
         } catch (InvalidInput invalid) {
             throw invalid;
         } catch (RuntimeException e) {
-            return failed(text, explained(Unmet.of(e).at(0, "")), premises.clock().instant());
+            return failed(
+                    text, explained(Unmet.of(e).at(0, "")), premises.clock().instant());
         }
     }
 
@@ -103,7 +104,8 @@ final class Trial {
         Stream<String> flows = seen.trail().stream()
                 .flatMap(step -> step.details().get("flows") instanceof List<?> taken
                         ? taken.stream().map(Object::toString)
-                        : Stream.of(step.element()).filter(flow -> step.transition().equals("taken")));
+                        : Stream.of(step.element())
+                                .filter(flow -> step.transition().equals("taken")));
         return new Position(
                 view.summary(),
                 premises.models().diagram(view.definitionId()),

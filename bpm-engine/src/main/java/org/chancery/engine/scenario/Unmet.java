@@ -71,7 +71,8 @@ final class Unmet extends RuntimeException {
                 invalid.problems().stream().map(one -> new Reason(one.field(), one.code(), one.details()));
             case EngineException.ModelRefused refused ->
                 refused.findings().stream()
-                        .map(one -> new Reason((one.resource() + " " + one.element()).strip(), one.code(), one.details()));
+                        .map(one ->
+                                new Reason((one.resource() + " " + one.element()).strip(), one.code(), one.details()));
             case EngineException.Failed failed
             when failed.code().equals("failed") && failed.getCause() != null -> why(failed.getCause());
             case EngineException refusal -> Stream.of(new Reason("", refusal.code(), refusal.details()));

@@ -98,7 +98,8 @@ final class Analysis {
                 .filter(other -> surely.get(other).meets(box, effort))
                 .boxed()
                 .toList();
-        if (!Cover.gaps(box, others.stream().map(surely::get).toList(), 1, effort).isEmpty()) {
+        if (!Cover.gaps(box, others.stream().map(surely::get).toList(), 1, effort)
+                .isEmpty()) {
             return List.of();
         }
         return others.stream()
@@ -140,14 +141,17 @@ final class Analysis {
         List<Cell> theirs = rows.get(other).outputs();
         effort.spend(8L * own.size() + 8);
         return IntStream.range(0, own.size())
-                .allMatch(i -> own.get(i) == theirs.get(i) || (isConstant(own.get(i)) && own.get(i).equals(theirs.get(i))));
+                .allMatch(i -> own.get(i) == theirs.get(i)
+                        || (isConstant(own.get(i)) && own.get(i).equals(theirs.get(i))));
     }
 
     private boolean differ(int row, int other) {
         List<Cell> own = rows.get(row).outputs();
         List<Cell> theirs = rows.get(other).outputs();
         return IntStream.range(0, own.size())
-                .anyMatch(i -> isConstant(own.get(i)) && isConstant(theirs.get(i)) && !own.get(i).equals(theirs.get(i)));
+                .anyMatch(i -> isConstant(own.get(i))
+                        && isConstant(theirs.get(i))
+                        && !own.get(i).equals(theirs.get(i)));
     }
 
     private static boolean isConstant(Cell output) {

@@ -27,8 +27,7 @@ final class Axis {
     Axis(Kind kind, boolean whole, List<Cell.Tests> cells) {
         NavigableSet<Value> constants =
                 cells.stream().flatMap(Cell::constants).collect(Collectors.toCollection(TreeSet::new));
-        boolean ordered =
-                cells.stream().flatMap(cell -> cell.spans().stream()).anyMatch(span -> !span.listed());
+        boolean ordered = cells.stream().flatMap(cell -> cell.spans().stream()).anyMatch(span -> !span.listed());
         this.withNull = cells.stream().anyMatch(Cell.Tests::withNull);
         this.values = List.copyOf(
                 switch (kind) {
@@ -104,7 +103,8 @@ final class Axis {
     /** Whole ones where there are any, since they make the plainer example. */
     private static NavigableSet<Value> numbers(Kind kind, boolean whole, NavigableSet<Value> constants) {
         NavigableSet<Value> all = new TreeSet<>(constants);
-        BigDecimal least = constants.isEmpty() ? BigDecimal.ONE : constants.first().number();
+        BigDecimal least =
+                constants.isEmpty() ? BigDecimal.ONE : constants.first().number();
         all.add(Value.of(kind, least.setScale(0, RoundingMode.CEILING).subtract(BigDecimal.ONE)));
         for (Value constant : constants) {
             BigDecimal above = constant.number().setScale(0, RoundingMode.FLOOR).add(BigDecimal.ONE);

@@ -71,7 +71,8 @@ sealed interface Cell {
         boolean contains(Value value) {
             return Stream.concat(low.stream(), high.stream()).allMatch(end -> end.kind() == value.kind())
                     && low.map(end -> value.compareTo(end) >= (withLow ? 0 : 1)).orElse(true)
-                    && high.map(end -> value.compareTo(end) <= (withHigh ? 0 : -1)).orElse(true);
+                    && high.map(end -> value.compareTo(end) <= (withHigh ? 0 : -1))
+                            .orElse(true);
         }
     }
 }

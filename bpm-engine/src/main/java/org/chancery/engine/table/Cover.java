@@ -54,7 +54,9 @@ final class Cover {
         }
         BitSet pieces = wanted.sides().get(axis);
         BitSet before = null;
-        for (int piece = pieces.nextSetBit(0); piece >= 0 && found.size() < most; piece = pieces.nextSetBit(piece + 1)) {
+        for (int piece = pieces.nextSetBit(0);
+                piece >= 0 && found.size() < most;
+                piece = pieces.nextSetBit(piece + 1)) {
             BitSet still = stillHolding(holding, axis, piece);
             if (!still.equals(before)) {
                 input[axis] = piece;

@@ -69,7 +69,10 @@ final class Space {
     String example(int[] pieces) {
         return IntStream.range(0, pieces.length)
                 .mapToObj(i -> inputs.get(i).column().expression() + " = "
-                        + inputs.get(i).axis().map(axis -> axis.example(pieces[i])).orElse("…"))
+                        + inputs.get(i)
+                                .axis()
+                                .map(axis -> axis.example(pieces[i]))
+                                .orElse("…"))
                 .collect(Collectors.joining(", "));
     }
 

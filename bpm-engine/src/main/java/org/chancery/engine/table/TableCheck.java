@@ -64,7 +64,8 @@ public final class TableCheck {
         }
         Space space = new Space(table, effort);
         space.mixed().forEach(column -> report.warning("", "table.mixed", Map.of("column", column.label())));
-        boolean known = table.allowed().stream().allMatch(cell -> cell instanceof Cell.Blank || cell instanceof Cell.Tests);
+        boolean known =
+                table.allowed().stream().allMatch(cell -> cell instanceof Cell.Blank || cell instanceof Cell.Tests);
         Analysis analysis = new Analysis(table, space, effort, report);
         analysis.overlaps(areIndependent(space.columns(), report) && known);
         analysis.gaps();

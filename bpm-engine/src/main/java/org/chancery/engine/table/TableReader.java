@@ -45,7 +45,10 @@ final class TableReader {
                 continue;
             }
             rows.add(new Row(
-                    row.id(), number, cells(row, tests, inputs, allowed, false), cells(row, values, outputs, results, true)));
+                    row.id(),
+                    number,
+                    cells(row, tests, inputs, allowed, false),
+                    cells(row, values, outputs, results, true)));
         }
         return new Table(policy, table.getAttribute("aggregation"), inputs, allowed, rows);
     }
@@ -84,7 +87,8 @@ final class TableReader {
         return allowed;
     }
 
-    private List<Cell> cells(Place row, List<Element> entries, List<Column> columns, List<Cell> allowed, boolean output) {
+    private List<Cell> cells(
+            Place row, List<Element> entries, List<Column> columns, List<Cell> allowed, boolean output) {
         List<Cell> read = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
             read.add(cell(row, Dmn.text(entries.get(i)), columns.get(i), allowed.get(i), output));
@@ -107,7 +111,8 @@ final class TableReader {
         } else if (cell instanceof Cell.Misread) {
             report.error(row.id(), "table.misread", details);
         } else if (misfit.isPresent()) {
-            boolean day = misfit.get().kind() == Value.Kind.DATE && column.type().equals("date");
+            boolean day =
+                    misfit.get().kind() == Value.Kind.DATE && column.type().equals("date");
             report.error(row.id(), day ? "table.date" : "table.type", details);
             return new Cell.NoFeel();
         } else if (output && column.isWhole() && !cell.constants().allMatch(Value::isWhole)) {

@@ -36,7 +36,9 @@ final class Fuse implements IdGenerator {
 
     @Override
     public String getNextId() {
-        blown |= ++given > MOST_IDS || full.getAsBoolean() || Thread.currentThread().isInterrupted();
+        blown |= ++given > MOST_IDS
+                || full.getAsBoolean()
+                || Thread.currentThread().isInterrupted();
         if (blown) { // of a kind that the engine does not log as an error
             throw new BadUserRequestException("the scenario does not come to an end");
         }

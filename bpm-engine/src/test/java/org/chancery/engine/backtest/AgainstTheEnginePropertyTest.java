@@ -80,7 +80,8 @@ class AgainstTheEnginePropertyTest {
         System.out.println("AgainstTheEnginePropertyTest: -Dchancery.seed=" + seed);
         Random random = new Random(seed);
         // two that each change reaches, whatever is drawn
-        Map<String, Integer> slowly = Map.of("inspect", 2407, "pay", 71, "enter", 613, "await", 437, "countersign", 240);
+        Map<String, Integer> slowly =
+                Map.of("inspect", 2407, "pay", 71, "enter", 613, "await", 437, "countersign", 240);
         List<Script> scripts = new ArrayList<>(
                 List.of(new Script(1500, 1, "good", false, slowly), new Script(500, 1, "good", false, slowly)));
         for (int i = 0; i < DRAWN; i++) {
@@ -88,7 +89,9 @@ class AgainstTheEnginePropertyTest {
         }
         try (SubsidyOffice office = new SubsidyOffice(folder)) {
             List<String> past = scripts.stream().map(office::play).toList();
-            assertThat(foretold(office, Subsidy.FILES)).as("unchanged, seed %d", seed).isEmpty();
+            assertThat(foretold(office, Subsidy.FILES))
+                    .as("unchanged, seed %d", seed)
+                    .isEmpty();
             Map<String, Map<String, Case>> foretold = new HashMap<>();
             variants().forEach((name, variant) -> foretold.put(name, foretold(office, variant.files())));
 
@@ -111,7 +114,8 @@ class AgainstTheEnginePropertyTest {
         }
         // what the engine's tables, as they are read here, do not tell
         List<Difference> told = foretold.differences().stream()
-                .filter(difference -> !Set.of("toPay", "toEnter", "fork", "join").contains(difference.change().subject()))
+                .filter(difference -> !Set.of("toPay", "toEnter", "fork", "join")
+                        .contains(difference.change().subject()))
                 .toList();
         if (foretold.verdict() == Verdict.UNDECIDED) {
             assertThat(variant.decidesAll()).as("%s: %s", about, foretold).isFalse();
@@ -122,7 +126,10 @@ class AgainstTheEnginePropertyTest {
     }
 
     private static Map<String, Case> foretold(SubsidyOffice office, ModelFiles files) {
-        return office.backtests().cases(AUDITOR, office.backtest(files, Instant.EPOCH).id()).stream()
+        return office
+                .backtests()
+                .cases(AUDITOR, office.backtest(files, Instant.EPOCH).id())
+                .stream()
                 .collect(Collectors.toMap(Case::number, one -> one));
     }
 
@@ -157,15 +164,22 @@ class AgainstTheEnginePropertyTest {
                 .forEach(variable -> variables.put(variable.getName(), variable.getValue()));
         Map<Change, String> seen = new HashMap<>();
         KINDS.forEach((id, kind) -> seen.put(
-                new Change(kind, id), String.valueOf(done.stream().filter(id::equals).count())));
+                new Change(kind, id),
+                String.valueOf(done.stream().filter(id::equals).count())));
         Map.of("fast", "lane", "slow", "lane", "good", "finding", "bad", "finding")
                 .forEach((flow, variable) ->
                         seen.put(new Change(Kind.BRANCH, flow), flow.equals(variables.get(variable)) ? "1" : "0"));
         seen.put(new Change(Kind.STATUS, ""), summary.status().name());
         seen.put(new Change(Kind.DECISION, "lane/lane"), (String) variables.get("lane"));
         Instant ended = summary.ended().orElseThrow();
-        seen.put(new Change(Kind.DURATION, ""), Duration.between(summary.started(), ended).toString());
-        Map.of("promised", summary.promised().orElseThrow(), "statutory", summary.statutory().orElseThrow())
+        seen.put(
+                new Change(Kind.DURATION, ""),
+                Duration.between(summary.started(), ended).toString());
+        Map.of(
+                        "promised",
+                        summary.promised().orElseThrow(),
+                        "statutory",
+                        summary.statutory().orElseThrow())
                 .forEach((limit, due) -> {
                     seen.put(
                             new Change(Kind.DEADLINE, limit),

@@ -155,7 +155,8 @@ class BacktestsTest {
         Map<ModelFiles, Doubt> doubts = Map.of(
                 Subsidy.process("<exclusiveGateway id=\"passed\"/>", call),
                 new Doubt(Reason.NOT_INTERPRETED, "passed", ""),
-                Subsidy.process("sourceRef=\"screen\" targetRef=\"clock\"", "sourceRef=\"screen\" targetRef=\"screen\""),
+                Subsidy.process(
+                        "sourceRef=\"screen\" targetRef=\"clock\"", "sourceRef=\"screen\" targetRef=\"screen\""),
                 new Doubt(Reason.STUCK, "screen", ""),
                 Subsidy.table("&lt; 1000", "-"),
                 new Doubt(Reason.STUCK, "screen", ""),
@@ -175,7 +176,8 @@ class BacktestsTest {
         String mappings = "<camunda:inputOutput>";
         String setting = mappings + "<camunda:outputParameter name=\"%s\">1</camunda:outputParameter>";
 
-        assertThat(result(Subsidy.process(mappings, setting.formatted("amount"))).doubts())
+        assertThat(result(Subsidy.process(mappings, setting.formatted("amount")))
+                        .doubts())
                 .containsExactly(new Count<>(new Doubt(Reason.UNKNOWN_WORK, "pay", ""), 3));
         ModelFiles notAsking = Subsidy.with(Subsidy.FILES, "apply.form", "," + Subsidy.field("number", "income"), "");
         assertThat(result(notAsking).summary()).isEqualTo(new Summary(4, 0, 0, 0, 3));
@@ -267,14 +269,17 @@ class BacktestsTest {
         office.deploy(second);
         var versions = office.engine.models().versions();
         runtime.newMigration(runtime.createMigrationPlan(
-                                versions.getLast().definitionId(), versions.getFirst().definitionId())
+                                versions.getLast().definitionId(),
+                                versions.getFirst().definitionId())
                         .mapEqualActivities()
                         .build())
                 .processInstanceIds(office.instance(migrated))
                 .execute();
         office.finish(migrated, usual);
         String open = office.file(usual);
-        assertThat(office.backtests().finished(ANALYST, Subsidy.FILES)).as("of another version in force").isEmpty();
+        assertThat(office.backtests().finished(ANALYST, Subsidy.FILES))
+                .as("of another version in force")
+                .isEmpty();
 
         assertThat(result(second).summary()).isEqualTo(new Summary(7, 0, 0, 0, 2));
         assertThat(cases(second))

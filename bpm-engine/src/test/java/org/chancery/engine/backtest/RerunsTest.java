@@ -141,7 +141,9 @@ class RerunsTest {
                 part.cases(), part.actor(), part.seed(), bytes.apply(part.withheld()), part.details(), part.images());
         Transactions transactions = office.transactions();
         CaseRecords real = transactions.run(connection -> CaseRecords.of(
-                connection, number, new CaseTable(connection).byNumber(number).orElseThrow().rootId()));
+                connection,
+                number,
+                new CaseTable(connection).byNumber(number).orElseThrow().rootId()));
         return new Reruns(transactions, forged, any -> Optional.of(sealed))
                 .of(
                         new CaseRecords(real.salt(), real.pseudonym(), List.of(0L)),

@@ -57,7 +57,12 @@ final class SubsidyOffice implements AutoCloseable {
 
     /** Unlike those of the template, they may be paused and extended. */
     private static final Limits OWN_LIMITS = new Limits(
-            "amr", Limits.Days.working(2), Limits.Days.working(5), 3, 1, Map.of(Limits.Ground.HEARING, Limits.Days.working(9)));
+            "amr",
+            Limits.Days.working(2),
+            Limits.Days.working(5),
+            3,
+            1,
+            Map.of(Limits.Ground.HEARING, Limits.Days.working(9)));
 
     /** @param minutes by element, how long whoever answers there takes */
     record Script(int amount, int income, String finding, boolean bounces, Map<String, Integer> minutes) {
@@ -102,8 +107,7 @@ final class SubsidyOffice implements AutoCloseable {
         ServiceBundle bundle =
                 new ServiceBundle(Subsidy.KEY, Subsidy.FILES.resources(), works, Optional.of(new EveryDay()));
         engine = (EngineNode) EngineNode.start(
-                new EngineConfig(
-                        "engine-1", database, new Jumping(), List.of(bundle), Map.of(), false),
+                new EngineConfig("engine-1", database, new Jumping(), List.of(bundle), Map.of(), false),
                 ledger,
                 new KeysInMemory());
     }
@@ -191,27 +195,40 @@ final class SubsidyOffice implements AutoCloseable {
     private List<Act> acts(String instance, Script script, Map<String, Instant> since) {
         List<Act> acts = new ArrayList<>();
         var jobs = operaton().getManagementService();
-        jobs.createJobQuery().processInstanceId(instance).list().forEach(job -> acts.add(
-                new Act(job.getDuedate().toInstant(), () -> jobs.executeJob(job.getId()))));
+        jobs.createJobQuery()
+                .processInstanceId(instance)
+                .list()
+                .forEach(job -> acts.add(new Act(job.getDuedate().toInstant(), () -> jobs.executeJob(job.getId()))));
         Map<String, Runnable> waiting = new HashMap<>();
-        operaton().getTaskService().createTaskQuery().processInstanceId(instance).list().forEach(task -> waiting.put(
-                task.getTaskDefinitionKey(), () -> {
+        operaton()
+                .getTaskService()
+                .createTaskQuery()
+                .processInstanceId(instance)
+                .list()
+                .forEach(task -> waiting.put(task.getTaskDefinitionKey(), () -> {
                     engine.tasks().claim(CLERK, task.getId());
                     boolean inspects = task.getTaskDefinitionKey().equals("inspect");
-                    engine.tasks().complete(CLERK, task.getId(), inspects ? Map.of("finding", script.finding()) : Map.of());
+                    engine.tasks()
+                            .complete(CLERK, task.getId(), inspects ? Map.of("finding", script.finding()) : Map.of());
                 }));
         var workers = operaton().getExternalTaskService();
-        workers.createExternalTaskQuery().processInstanceId(instance).list().forEach(task -> waiting.put("pay", () -> {
-            workers.lock(task.getId(), "worker", 60_000);
-            if (script.bounces()) {
-                workers.handleBpmnError(task.getId(), "worker", "bounce");
-            } else {
-                workers.complete(task.getId(), "worker");
-            }
-        }));
+        workers.createExternalTaskQuery()
+                .processInstanceId(instance)
+                .list()
+                .forEach(task -> waiting.put("pay", () -> {
+                    workers.lock(task.getId(), "worker", 60_000);
+                    if (script.bounces()) {
+                        workers.handleBpmnError(task.getId(), "worker", "bounce");
+                    } else {
+                        workers.complete(task.getId(), "worker");
+                    }
+                }));
         var runtime = operaton().getRuntimeService();
-        runtime.createEventSubscriptionQuery().processInstanceId(instance).list().forEach(message -> waiting.put(
-                "await", () -> runtime.messageEventReceived("receipt", message.getExecutionId())));
+        runtime.createEventSubscriptionQuery()
+                .processInstanceId(instance)
+                .list()
+                .forEach(message ->
+                        waiting.put("await", () -> runtime.messageEventReceived("receipt", message.getExecutionId())));
         waiting.forEach((element, act) -> acts.add(new Act(
                 since.computeIfAbsent(element, first -> now)
                         .plus(Duration.ofMinutes(script.minutes().get(element))),
@@ -279,7 +296,9 @@ final class SubsidyOffice implements AutoCloseable {
             Instant closing = from.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(17));
             for (int counted = 0; counted < days.count(); ) {
                 Instant day = closing = closing.plus(Duration.ofDays(1));
-                if (pauses.stream().noneMatch(pause -> pause.from().isBefore(day) && pause.until().isAfter(day))) {
+                if (pauses.stream()
+                        .noneMatch(pause ->
+                                pause.from().isBefore(day) && pause.until().isAfter(day))) {
                     counted++;
                 }
             }

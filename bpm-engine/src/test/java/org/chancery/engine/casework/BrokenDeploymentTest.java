@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.casework.Workbench.ANALYST;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -29,7 +29,7 @@ class BrokenDeploymentTest {
             + " targetNamespace='t'><process id='new' isExecutable='true'><startEvent id='s'/>"
             + "<sequenceFlow id='f' sourceRef='s' targetRef='e'/><endEvent id='e'/></process></definitions>";
 
-    private Workbench bench;
+    private BareEngine bench;
 
     @BeforeEach
     void open() {
@@ -52,7 +52,7 @@ class BrokenDeploymentTest {
     void whatCannotBeReadIsRefusedAndPagesStay(String file, String content, String code) {
         long before =
                 bench.engine.getRepositoryService().createDeploymentQuery().count();
-        Map<String, byte[]> files = Workbench.files("new.bpmn", PROCESS, file, content);
+        Map<String, byte[]> files = BareEngine.files("new.bpmn", PROCESS, file, content);
         assertThatThrownBy(() -> bench.models().deploy(ANALYST, "new", files))
                 .isInstanceOfSatisfying(
                         ModelRefused.class,

@@ -1,7 +1,7 @@
 package org.chancery.engine.casework;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +41,8 @@ class CalledCaseTest {
     @Test
     void aBusinessKeyOfAModelLeadsToNoOtherCase() {
         List<String> told = new ArrayList<>();
-        try (Workbench bench = new Workbench(
-                Workbench.files(
+        try (BareEngine bench = new BareEngine(
+                BareEngine.files(
                         "licence.bpmn", Licence.BPMN,
                         "apply.form", Licence.APPLY,
                         "register.form", Licence.REGISTER,

@@ -2,10 +2,10 @@ package org.chancery.engine.casework;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ class CaseSightTest {
 
     @Test
     void departmentsKnowTheApplicationTheirOwnFormsAndWhatTheOthersDecided() {
-        try (Workbench bench = Licence.open()) {
+        try (BareEngine bench = Licence.open()) {
             String number = bench.cases().start(FOUNDER, "licence", Licence.application(), "sight");
             complete(bench, AMR_LI, Map.of("verdict", "grant", "score", 7));
             assertThat(known(bench, TAX_ZHAO, number))
@@ -43,7 +43,7 @@ class CaseSightTest {
 
     @Test
     void whoIsLentToAnotherOrganisationsGroupSeesNoneOfItsCases() {
-        try (Workbench bench = Licence.open()) {
+        try (BareEngine bench = Licence.open()) {
             String number = bench.cases().start(FOUNDER, "licence", Licence.application(), "lent");
             Actor lent = new Actor("p-lent", "tax", Set.of(Role.CLERK), Set.of("amr"));
             assertThat(bench.cases().list(lent, "", 0, 10)).isEmpty();
@@ -74,11 +74,11 @@ class CaseSightTest {
         assertThat(recent.find(1)).isEmpty();
     }
 
-    private static void complete(Workbench bench, Actor clerk, Map<String, Object> values) {
+    private static void complete(BareEngine bench, Actor clerk, Map<String, Object> values) {
         bench.tasks().complete(clerk, bench.tasks().inbox(clerk).get(0).id(), values);
     }
 
-    private static List<String> known(Workbench bench, Actor actor, String number) {
+    private static List<String> known(BareEngine bench, Actor actor, String number) {
         return bench.cases().view(actor, number).fields().stream()
                 .map(Field::name)
                 .toList();

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AMR_WANG;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.STRANGER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_WANG;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.STRANGER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 @EachDatabase
 class CasesTest {
 
-    private static Workbench bench;
+    private static BareEngine bench;
 
     @BeforeAll
     static void open() {
@@ -216,7 +216,7 @@ class CasesTest {
 
     @Test
     void anErasedPersonsFieldsAreReportedAsErased() {
-        Actor leaver = Workbench.person("p-leaver", "public", Role.APPLICANT);
+        Actor leaver = BareEngine.person("p-leaver", "public", Role.APPLICANT);
         String number = bench.cases().start(leaver, "licence", Licence.application(), "leave");
         bench.keys.erase("p-leaver");
         assertThat(bench.cases().view(leaver, number).fields())

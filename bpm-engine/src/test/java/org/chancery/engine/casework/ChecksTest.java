@@ -2,9 +2,9 @@ package org.chancery.engine.casework;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
 
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ class ChecksTest {
             "tax.form", Licence.TAX,
             "usual.scenario", "not deployed"));
 
-    private static Workbench bench;
+    private static BareEngine bench;
     private static Checks checks;
 
     @BeforeAll
@@ -46,7 +46,9 @@ class ChecksTest {
     @Test
     void soundFilesAreNotDeployedByBeingChecked() {
         List<Models.Version> before = bench.models().versions();
-        assertThat(checks.of(AUDITOR, SOUND).errors()).extracting(Finding::resource).doesNotContain("usual.scenario");
+        assertThat(checks.of(AUDITOR, SOUND).errors())
+                .extracting(Finding::resource)
+                .doesNotContain("usual.scenario");
         assertThat(bench.models().versions()).isEqualTo(before);
     }
 
@@ -107,11 +109,15 @@ class ChecksTest {
                     <rule id="old"><inputEntry><text>>= 65</text></inputEntry><outputEntry><text>0</text></outputEntry></rule>
                   </decisionTable></decision>
                 </definitions>"""));
-        assertThat(checks.of(ANALYST, files).warnings()).extracting(Finding::code).contains("table.gap");
+        assertThat(checks.of(ANALYST, files).warnings())
+                .extracting(Finding::code)
+                .contains("table.gap");
         assertThatThrownBy(() -> bench.models().deploy(ANALYST, "licence", files.resources()))
-                .isInstanceOfSatisfying(ModelRefused.class, refused -> assertThat(refused.findings())
-                        .extracting(finding -> finding.element() + " " + finding.code())
-                        .containsExactly("old table.overlap"));
+                .isInstanceOfSatisfying(
+                        ModelRefused.class,
+                        refused -> assertThat(refused.findings())
+                                .extracting(finding -> finding.element() + " " + finding.code())
+                                .containsExactly("old table.overlap"));
     }
 
     @Test

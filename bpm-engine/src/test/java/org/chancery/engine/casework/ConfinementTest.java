@@ -14,7 +14,7 @@ import org.operaton.bpm.engine.variable.Variables;
 /** What runs inside the engine is confined at run time too, whatever a model says. */
 class ConfinementTest {
 
-    private static Workbench bench;
+    private static BareEngine bench;
 
     @BeforeAll
     static void open() {

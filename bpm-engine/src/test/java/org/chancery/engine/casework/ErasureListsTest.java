@@ -41,7 +41,7 @@ class ErasureListsTest {
 
     @Test
     void onlyScreensGetSomeOfManyAndTheUndecidedFirst() throws SQLException {
-        try (Workbench bench = new Workbench(
+        try (BareEngine bench = new BareEngine(
                         LicenceParts.bundle().resources(), LicenceParts.bundle().works(), LicenceParts.checks());
                 Connection connection = bench.connection()) {
             ErasureTable erasures = new ErasureTable(connection);

@@ -1,7 +1,7 @@
 package org.chancery.engine.casework;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.sql.Connection;
 import java.util.Map;
@@ -23,7 +23,7 @@ class FoundFactsTest {
             promise.run(context);
             context.found("ofAge", "citizen", "false");
         });
-        try (Workbench bench = new Workbench(service.resources(), works, LicenceParts.checks())) {
+        try (BareEngine bench = new BareEngine(service.resources(), works, LicenceParts.checks())) {
             String number = bench.cases().start(FOUNDER, "licence", Licence.application(), "found");
             String person;
             try (Connection connection = bench.connection()) {

@@ -70,9 +70,9 @@ final class Licence {
 
     private Licence() {}
 
-    static Workbench open() {
-        return new Workbench(
-                Workbench.files(
+    static BareEngine open() {
+        return new BareEngine(
+                BareEngine.files(
                         "licence.bpmn", BPMN,
                         "apply.form", APPLY,
                         "register.form", REGISTER,

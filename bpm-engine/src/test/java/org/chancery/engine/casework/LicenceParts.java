@@ -65,7 +65,7 @@ public final class LicenceParts {
     private static ServiceBundle bundle(String bpmn, String apply, String register, String supplement) {
         return new ServiceBundle(
                 "licence",
-                Workbench.files(
+                BareEngine.files(
                         "licence.bpmn", bpmn,
                         "apply.form", apply,
                         "register.form", register,
@@ -87,7 +87,7 @@ public final class LicenceParts {
     }
 
     /** All of casework over a plain engine in memory, with this service in force. */
-    public static Workbench open() {
+    public static BareEngine open() {
         return Licence.open();
     }
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.ANALYST;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
 
 import java.security.MessageDigest;
 import java.sql.Connection;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @EachDatabase
 class ModelsTest {
 
-    private static Workbench bench;
+    private static BareEngine bench;
 
     @BeforeAll
     static void open() {
@@ -45,7 +45,7 @@ class ModelsTest {
         List<Models.Version> before = bench.models().versions();
         bench.faces.deployServices().run();
         assertThat(bench.models().versions()).isEqualTo(before);
-        Map<String, byte[]> other = Workbench.files(
+        Map<String, byte[]> other = BareEngine.files(
                 "other.bpmn", Licence.BPMN.replace("licence", "other").replace("formRef=\"apply\"", "formRef=\"a\""),
                 "a.form", Licence.APPLY.replace("\"apply\"", "\"a\""),
                 "register.form", Licence.REGISTER,
@@ -96,7 +96,7 @@ class ModelsTest {
     void aHostileModelIsRefusedByEveryWayInAndLeavesNothing() {
         long before =
                 bench.engine.getRepositoryService().createDeploymentQuery().count();
-        Map<String, byte[]> hostile = Workbench.files(
+        Map<String, byte[]> hostile = BareEngine.files(
                 "evil.bpmn",
                 "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'>"
                         + "<process id='evil' isExecutable='true'><startEvent id='s'/><sequenceFlow id='f' sourceRef='s' targetRef='t'/>"
@@ -131,7 +131,7 @@ class ModelsTest {
     /** The text rule names the definition, the look at what the parser made names the event. */
     @Test
     void aShellBehindAMessageIsRefusedByBothLocks() {
-        Map<String, byte[]> hostile = Workbench.files(
+        Map<String, byte[]> hostile = BareEngine.files(
                 "shell.bpmn",
                 "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'"
                         + " xmlns:camunda='http://camunda.org/schema/1.0/bpmn'>"
@@ -152,7 +152,7 @@ class ModelsTest {
     /** The engine's parser would need a library that no node has; the model is refused, not the node broken. */
     @Test
     void aMailTaskIsRefusedByName() {
-        Map<String, byte[]> hostile = Workbench.files(
+        Map<String, byte[]> hostile = BareEngine.files(
                 "mail.bpmn",
                 "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'"
                         + " xmlns:camunda='http://camunda.org/schema/1.0/bpmn'>"

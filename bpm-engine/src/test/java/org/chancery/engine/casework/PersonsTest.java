@@ -2,10 +2,10 @@ package org.chancery.engine.casework;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -35,12 +35,12 @@ class PersonsTest {
     private static final Map<String, Object> WANG = Map.of("name", "王胡杨", "id", "2");
     private static final Map<String, Object> CHEN = Map.of("name", "陈思远", "id", "3");
 
-    private static Workbench bench;
+    private static BareEngine bench;
 
     @BeforeAll
     static void open() {
         ServiceBundle service = LicenceParts.withPersons();
-        bench = new Workbench(service.resources(), service.works(), LicenceParts.checks());
+        bench = new BareEngine(service.resources(), service.works(), LicenceParts.checks());
     }
 
     @AfterAll
@@ -52,7 +52,7 @@ class PersonsTest {
         return file(bench, key);
     }
 
-    private static String file(Workbench where, String key) {
+    private static String file(BareEngine where, String key) {
         Map<String, Object> form = new HashMap<>(Licence.application());
         form.put("holders", List.of(LI, WANG));
         form.put("plans", "奶制品");
@@ -60,7 +60,7 @@ class PersonsTest {
     }
 
     /** By what a repeated filing is known again. */
-    private static String filedContent(Workbench where, String number) throws Exception {
+    private static String filedContent(BareEngine where, String number) throws Exception {
         try (Connection connection = where.connection();
                 PreparedStatement query =
                         connection.prepareStatement("select FILED_CONTENT_ from CH_CASE where NUMBER_ = ?")) {
@@ -289,7 +289,7 @@ class PersonsTest {
     void whatWasFiledIsKnownAgainByItsPersonsKeysAlone() throws Exception {
         String number = file("17");
         ServiceBundle service = LicenceParts.withPersons();
-        try (Workbench elsewhere = new Workbench(service.resources(), service.works(), LicenceParts.checks())) {
+        try (BareEngine elsewhere = new BareEngine(service.resources(), service.works(), LicenceParts.checks())) {
             assertThat(filedContent(elsewhere, file(elsewhere, "17")))
                     .as("the same person, key and form, but other keys of persons")
                     .isNotEqualTo(filedContent(bench, number));

@@ -1,9 +1,9 @@
 package org.chancery.engine.casework;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.ANALYST;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.util.Map;
 import org.chancery.engine.EachDatabase;
@@ -31,12 +31,12 @@ class SealedElsewhereTest {
 
     @Test
     void whatOneFormSealedIsNotShownInAPublicFieldOfAnother() {
-        try (Workbench bench = Licence.open()) {
+        try (BareEngine bench = Licence.open()) {
             bench.models()
                     .deploy(
                             ANALYST,
                             "called",
-                            Workbench.files(
+                            BareEngine.files(
                                     "called.bpmn",
                                     BPMN.formatted(
                                             "called",
@@ -53,7 +53,7 @@ class SealedElsewhereTest {
                     .deploy(
                             ANALYST,
                             "calling",
-                            Workbench.files(
+                            BareEngine.files(
                                     "calling.bpmn",
                                     BPMN.formatted(
                                             "calling",

@@ -22,15 +22,15 @@ class SideBySideTest {
 
     @Test
     void branchesCompletedAtTheSameMomentAreAllRecorded() throws Exception {
-        try (Workbench bench = new Workbench(
-                        Workbench.files("side.bpmn", bpmn(DEPARTMENTS), "ask.form", FORM), Map.of(), Map.of());
+        try (BareEngine bench = new BareEngine(
+                        BareEngine.files("side.bpmn", bpmn(DEPARTMENTS), "ask.form", FORM), Map.of(), Map.of());
                 var clerks = Executors.newFixedThreadPool(DEPARTMENTS.size())) {
             for (int round = 0; round < 6; round++) {
-                String number = bench.cases().start(Workbench.FOUNDER, "side", Map.of(), "round " + round);
+                String number = bench.cases().start(BareEngine.FOUNDER, "side", Map.of(), "round " + round);
                 CyclicBarrier together = new CyclicBarrier(DEPARTMENTS.size());
                 List<Future<?>> all = new ArrayList<>();
                 for (String department : DEPARTMENTS) {
-                    Actor clerk = Workbench.person("p-" + department, department, Role.CLERK, department);
+                    Actor clerk = BareEngine.person("p-" + department, department, Role.CLERK, department);
                     String task = bench.tasks().inbox(clerk).get(0).id();
                     all.add(clerks.submit(() -> {
                         together.await();
@@ -41,7 +41,7 @@ class SideBySideTest {
                 for (Future<?> each : all) {
                     each.get();
                 }
-                assertThat(bench.cases().view(Workbench.FOUNDER, number).tokens())
+                assertThat(bench.cases().view(BareEngine.FOUNDER, number).tokens())
                         .isEmpty();
             }
         }
@@ -49,12 +49,12 @@ class SideBySideTest {
 
     @Test
     void anInboxCanBeOpenedWhileItsTasksAreBeingCompleted() throws Exception {
-        try (Workbench bench = new Workbench(
-                        Workbench.files("side.bpmn", bpmn(List.of("tax")), "ask.form", FORM), Map.of(), Map.of());
+        try (BareEngine bench = new BareEngine(
+                        BareEngine.files("side.bpmn", bpmn(List.of("tax")), "ask.form", FORM), Map.of(), Map.of());
                 var worker = Executors.newSingleThreadExecutor()) {
-            Actor clerk = Workbench.person("p-tax", "tax", Role.CLERK, "tax");
+            Actor clerk = BareEngine.person("p-tax", "tax", Role.CLERK, "tax");
             for (int number = 0; number < 40; number++) {
-                bench.cases().start(Workbench.FOUNDER, "side", Map.of(), "case " + number);
+                bench.cases().start(BareEngine.FOUNDER, "side", Map.of(), "case " + number);
             }
             List<String> tasks =
                     bench.tasks().inbox(clerk).stream().map(Tasks.Task::id).toList();

@@ -2,12 +2,12 @@ package org.chancery.engine.casework;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AMR_WANG;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
-import static org.chancery.engine.casework.Workbench.STRANGER;
-import static org.chancery.engine.casework.Workbench.TAX_ZHAO;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_WANG;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.STRANGER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @EachDatabase
 class TasksTest {
 
-    private static Workbench bench;
+    private static BareEngine bench;
 
     @BeforeAll
     static void open() {

@@ -2,7 +2,7 @@ package org.chancery.engine.casework;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

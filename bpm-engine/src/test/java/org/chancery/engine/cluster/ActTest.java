@@ -2,22 +2,22 @@ package org.chancery.engine.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.Workbench.ANALYST;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.chancery.engine.Models;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.casework.LicenceParts;
-import org.chancery.engine.casework.Workbench;
 import org.junit.jupiter.api.Test;
 
 class ActTest {
 
     @Test
     void aDeploymentWhoseAnswerWasLostDoesNotUndoALaterOne() {
-        try (Workbench bench = LicenceParts.open()) {
+        try (BareEngine bench = LicenceParts.open()) {
             Desks desks = bench.faces.desks();
             Act first = new Act.Deploy(ANALYST, "licence", edition("first"));
             String told = first.on(desks);

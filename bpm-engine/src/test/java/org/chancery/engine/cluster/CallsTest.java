@@ -3,14 +3,14 @@ package org.chancery.engine.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.chancery.engine.Workbench;
-import java.util.stream.Stream;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.chancery.engine.Changes;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +34,8 @@ class CallsTest {
     void anotherNodeCanAskForNothingElse() {
         for (Act.Call call :
                 List.of(new Act.Call("Papers", "hashCode", List.of()), new Act.Call("Engine", "close", List.of()))) {
-            assertThatThrownBy(() -> Calls.make(call, new Workplace(null, null, null, null, null, null, null, null, null)))
+            assertThatThrownBy(
+                            () -> Calls.make(call, new Workplace(null, null, null, null, null, null, null, null, null)))
                     .isInstanceOfSatisfying(
                             EngineException.class,
                             refusal -> assertThat(refusal.code()).endsWith("nodes.other-release"));

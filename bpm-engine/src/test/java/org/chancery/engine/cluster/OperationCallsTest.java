@@ -1,7 +1,7 @@
 package org.chancery.engine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.Workbench.ADMIN;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
 
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

@@ -21,7 +21,8 @@ class DecisionChangesTest {
             </definitions>""".formatted(SIZE + RISK, A + B + C);
 
     private static String input(String name) {
-        return "<input id='%s'><inputExpression typeRef='number'><text>%<s</text></inputExpression></input>".formatted(name);
+        return "<input id='%s'><inputExpression typeRef='number'><text>%<s</text></inputExpression></input>"
+                .formatted(name);
     }
 
     private static String rule(String id, String first, String second, String result) {
@@ -69,14 +70,23 @@ class DecisionChangesTest {
     @Test
     void cellsFollowTheirColumns() {
         String swapped = rule("a", "-", "1", "10") + rule("b", "-", "2", "25") + rule("c", "9", "3", "50");
-        assertThat(told(SIZE + RISK, RISK + SIZE, A + B + C, swapped)).singleElement().asString().startsWith("COSMETIC");
+        assertThat(told(SIZE + RISK, RISK + SIZE, A + B + C, swapped))
+                .singleElement()
+                .asString()
+                .startsWith("COSMETIC");
         assertThat(told(SIZE + RISK, RISK + SIZE))
                 .contains("CHANGES “Quota”, row 3, size: was 3, is 9.", "CHANGES “Quota”, row 3, risk: was 9, is 3.");
     }
 
     @Test
     void aNewColumnIsToldWithTheCellsThatUseIt() {
-        assertThat(told(RISK, RISK + input("age"), "<outputEntry>", entry("") + "<outputEntry>", entry("9") + entry(""), entry("9") + entry("18")))
+        assertThat(told(
+                        RISK,
+                        RISK + input("age"),
+                        "<outputEntry>",
+                        entry("") + "<outputEntry>",
+                        entry("9") + entry(""),
+                        entry("9") + entry("18")))
                 .containsExactly(
                         "CHANGES The condition “age” of “Quota” is new. [type: number, text: age]",
                         "CHANGES “Quota”, row 3, age: was -, is 18.");
@@ -102,6 +112,7 @@ class DecisionChangesTest {
 
     @Test
     void anEmptyTestIsADash() {
-        assertThat(told(entry("-"), "<inputEntry id='new'><text/></inputEntry>")).isEmpty();
+        assertThat(told(entry("-"), "<inputEntry id='new'><text/></inputEntry>"))
+                .isEmpty();
     }
 }

@@ -76,7 +76,8 @@ class DisguisesTest {
 
     @Test
     void aNewFileOrDecisionIsToldWithAllThatIsInIt() {
-        assertThat(Told.between(Map.of(), Map.of("p.bpmn", PROCESS, "q.dmn", TABLE, "f.form", FORM, "t.properties", "a=b")))
+        assertThat(Told.between(
+                        Map.of(), Map.of("p.bpmn", PROCESS, "q.dmn", TABLE, "f.form", FORM, "t.properties", "a=b")))
                 .contains(
                         "CHANGES The file q.dmn is new.",
                         "CHANGES The way from “Fit?” to “Granted” is new. [condition: score > 50]",

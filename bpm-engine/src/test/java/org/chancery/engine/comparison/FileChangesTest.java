@@ -39,7 +39,13 @@ class FileChangesTest {
 
     @Test
     void labelsAreCosmeticAndWhatApplicantsAreToldIsNot() {
-        assertThat(Told.of("p_en.properties", "title=Permit\nstatus.REFUSED=60 days", "=Permit", " = Licence\n#", "60", "6"))
+        assertThat(Told.of(
+                        "p_en.properties",
+                        "title=Permit\nstatus.REFUSED=60 days",
+                        "=Permit",
+                        " = Licence\n#",
+                        "60",
+                        "6"))
                 .containsExactly(
                         "CHANGES The texts in p_en.properties, what applicants are told at the status REFUSED:"
                                 + " was “60 days”, is “6 days”.",
@@ -62,7 +68,12 @@ class FileChangesTest {
     @Test
     void aChangeKeepsItsNamesInBothLanguagesThroughJson() throws Exception {
         ModelFiles before = ModelFiles.of(Map.of(
-                "p.bpmn", PROCESS, "p_en.properties", "element.check=Look {is}", "p_zh_CN.properties", "element.check=审核"));
+                "p.bpmn",
+                PROCESS,
+                "p_en.properties",
+                "element.check=Look {is}",
+                "p_zh_CN.properties",
+                "element.check=审核"));
         Change change = FileChanges.between(before, before.with(Map.of("p.bpmn", Told.edited(PROCESS, "amr", "tax"))))
                 .getFirst();
 

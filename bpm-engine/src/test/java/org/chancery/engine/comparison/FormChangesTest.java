@@ -36,10 +36,13 @@ class FormChangesTest {
 
     @Test
     void aNewFieldIsToldWithItsRules() {
-        assertThat(told(KIND, KIND + ",{\"type\":\"number\",\"key\":\"n\",\"label\":\"Staff\",\"validate\":{\"required\":true}}"))
-                .containsExactly(
-                        "CHANGES The field “Staff” of the form “apply” is new. "
-                                + "[type: number, key: n, label: Staff, required: true]");
+        assertThat(
+                        told(
+                                KIND,
+                                KIND
+                                        + ",{\"type\":\"number\",\"key\":\"n\",\"label\":\"Staff\",\"validate\":{\"required\":true}}"))
+                .containsExactly("CHANGES The field “Staff” of the form “apply” is new. "
+                        + "[type: number, key: n, label: Staff, required: true]");
     }
 
     @Test
@@ -55,7 +58,10 @@ class FormChangesTest {
 
     @Test
     void aMoveIsCosmeticUnlessTheNewPlaceHasRulesOrWordsOfItsOwn() {
-        assertThat(told(PHONE + "," + KIND, KIND + "," + PHONE)).singleElement().asString().startsWith("COSMETIC");
+        assertThat(told(PHONE + "," + KIND, KIND + "," + PHONE))
+                .singleElement()
+                .asString()
+                .startsWith("COSMETIC");
         assertThat(told(PHONE + ",", "", "[]", "[" + PHONE + "]"))
                 .containsExactly("CHANGES The field “Phone” of the form “apply” was moved from “apply” into “More”.");
         assertThat(told(PHONE + ",", "", "[ ]", "[" + PHONE + "]"))
@@ -65,8 +71,10 @@ class FormChangesTest {
     @Test
     void whatTheEditorAddsWhenItSavesIsNoChange() {
         assertThat(told(
-                        "{\"id\":\"apply\",", "{\"id\":\"apply\",\"schemaVersion\":19,\"exporter\":{\"name\":\"form-js\"},",
-                        "\"key\":\"kind\"", "\"id\":\"Field_1\",\"layout\":{\"row\":\"Row_1\",\"columns\":null},\"key\":\"kind\"",
+                        "{\"id\":\"apply\",",
+                                "{\"id\":\"apply\",\"schemaVersion\":19,\"exporter\":{\"name\":\"form-js\"},",
+                        "\"key\":\"kind\"",
+                                "\"id\":\"Field_1\",\"layout\":{\"row\":\"Row_1\",\"columns\":null},\"key\":\"kind\"",
                         "{\"maxLength\"", "{\"required\":false,\"maxLength\""))
                 .isEmpty();
     }

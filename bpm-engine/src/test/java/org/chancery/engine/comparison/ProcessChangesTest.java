@@ -75,8 +75,10 @@ class ProcessChangesTest {
                         "targetRef=\"granted\"",
                         "targetRef=\"seal\"",
                         END,
-                        "<userTask id='seal' name='Seal' c:candidateGroups='police'/>" + flow("g", "seal", "granted") + END))
-                .containsExactly("CHANGES The task “Seal” was put in between “Fit?” and “Granted”. [department: police]");
+                        "<userTask id='seal' name='Seal' c:candidateGroups='police'/>" + flow("g", "seal", "granted")
+                                + END))
+                .containsExactly(
+                        "CHANGES The task “Seal” was put in between “Fit?” and “Granted”. [department: police]");
     }
 
     @Test
@@ -95,9 +97,12 @@ class ProcessChangesTest {
     @Test
     void aStepMovedIsOneChangeHoweverItsFlowsWereRedrawn() {
         assertThat(told(
-                        flow("f1", "start", "check"), flow("x", "start", "sign") + flow("y", "sign", "check"),
-                        flow("f3", "fee", "sign"), flow("z", "fee", "fit"),
-                        flow("f4", "sign", "fit"), ""))
+                        flow("f1", "start", "check"),
+                        flow("x", "start", "sign") + flow("y", "sign", "check"),
+                        flow("f3", "fee", "sign"),
+                        flow("z", "fee", "fit"),
+                        flow("f4", "sign", "fit"),
+                        ""))
                 .containsExactly("CHANGES The task “Sign” was moved: it stood between “Fee” and “Fit?”,"
                         + " and stands between “Applied” and “Check”.");
     }
@@ -105,11 +110,16 @@ class ProcessChangesTest {
     @Test
     void aStepTakenOutBreaksCasesOnlyIfTheyCanStandThere() {
         assertThat(told(
-                        "<userTask id=\"sign\" name=\"Sign\"/>", "",
-                        "<serviceTask id=\"fee\" name=\"Fee\" c:delegateExpression=\"${fee}\"/>", "",
-                        flow("f2", "check", "fee"), flow("f2", "check", "fit"),
-                        flow("f3", "fee", "sign"), "",
-                        flow("f4", "sign", "fit"), ""))
+                        "<userTask id=\"sign\" name=\"Sign\"/>",
+                        "",
+                        "<serviceTask id=\"fee\" name=\"Fee\" c:delegateExpression=\"${fee}\"/>",
+                        "",
+                        flow("f2", "check", "fee"),
+                        flow("f2", "check", "fit"),
+                        flow("f3", "fee", "sign"),
+                        "",
+                        flow("f4", "sign", "fit"),
+                        ""))
                 .containsExactly(
                         "BREAKS The task “Sign” was taken out from between “Fee” and “Fit?”.",
                         "CHANGES The automatic step “Fee” was taken out from between “Check” and “Sign”.");
@@ -134,7 +144,11 @@ class ProcessChangesTest {
                 .containsExactly("BREAKS “Sign” is of another kind: was task, is receiving step.");
         assertThat(told("name=\"Sign\"/>", "name=\"Sign\"><multiInstanceLoopCharacteristics/></userTask>"))
                 .containsExactly("BREAKS The task “Sign”, several instances: added.");
-        assertThat(told("<userTask id=\"sign\" name=\"Sign\"/>", "", "Aside\">", "Aside\"><userTask id='sign' name='Sign'/>"))
+        assertThat(told(
+                        "<userTask id=\"sign\" name=\"Sign\"/>",
+                        "",
+                        "Aside\">",
+                        "Aside\"><userTask id='sign' name='Sign'/>"))
                 .contains("BREAKS The task “Sign” was moved from “Permit” into “Aside”.");
     }
 

@@ -100,8 +100,7 @@ class FormInputTest {
             list.replace(",\"properties\":{\"privacy\":\"public\"}}]", "}]")
         }) {
             assertThat(other).isNotEqualTo(list);
-            assertThatThrownBy(() -> FormSchema.parse(other))
-                    .hasMessage("form.personal-in-public 'id'");
+            assertThatThrownBy(() -> FormSchema.parse(other)).hasMessage("form.personal-in-public 'id'");
         }
     }
 

@@ -16,8 +16,7 @@ class ChoiceRuleTest {
 
     private static final String TABLE = """
             <definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/'><decision id='d'><decisionTable>
-              <output name='verdict'/><output name='why'/>%s%s%s</decisionTable></decision></definitions>"""
-            .formatted(row("yes"), row("no"), row("later"));
+              <output name='verdict'/><output name='why'/>%s%s%s</decisionTable></decision></definitions>""".formatted(row("yes"), row("no"), row("later"));
 
     private static final String CLERK = "<userTask id='step' camunda:formRef='f'/>";
 
@@ -25,8 +24,10 @@ class ChoiceRuleTest {
     void anOptionOfTheFormBeforeItThatNoFlowTakesIsRefused() {
         assertThat(leftOut(CLERK, "", "a = \"yes\"", "a = \"no\"")).containsExactly("g later");
         assertThat(leftOut(CLERK, "", "${a == 'later'}", "${a == 'no'}")).containsExactly("g yes");
-        assertThat(leftOut(CLERK, "", "a = \"yes\"", "a in (\"no\", \"later\")")).isEmpty();
-        assertThat(leftOut(CLERK, "default='other'", "a = \"yes\"", "a = \"no\"")).isEmpty();
+        assertThat(leftOut(CLERK, "", "a = \"yes\"", "a in (\"no\", \"later\")"))
+                .isEmpty();
+        assertThat(leftOut(CLERK, "default='other'", "a = \"yes\"", "a = \"no\""))
+                .isEmpty();
     }
 
     @Test
@@ -44,11 +45,13 @@ class ChoiceRuleTest {
         assertThat(leftOut(CLERK, "", "a = \"yes\"", "a != \"yes\"")).isEmpty();
         assertThat(leftOut(CLERK, "", "a = \"yes\"", "a in (\"no\", b)")).isEmpty();
         assertThat(leftOut(CLERK, "", "b = \"yes\"", "b = \"no\"")).isEmpty();
-        assertThat(leftOut(mapping("lower case(b)"), "", "a = \"yes\"", "a = \"no\"")).isEmpty();
+        assertThat(leftOut(mapping("lower case(b)"), "", "a = \"yes\"", "a = \"no\""))
+                .isEmpty();
     }
 
     private static List<String> leftOut(String step, String gateway, String one, String other) {
-        String flow = "<sequenceFlow id='%s' sourceRef='g'><conditionExpression>%s</conditionExpression></sequenceFlow>";
+        String flow =
+                "<sequenceFlow id='%s' sourceRef='g'><conditionExpression>%s</conditionExpression></sequenceFlow>";
         String process = OneLineModels.process(step + "<sequenceFlow id='in' sourceRef='step' targetRef='g'/>"
                 + "<exclusiveGateway id='g' " + gateway + "/>" + flow.formatted("one", one)
                 + flow.formatted("other", other));

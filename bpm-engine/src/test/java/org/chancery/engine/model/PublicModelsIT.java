@@ -35,7 +35,10 @@ class PublicModelsIT {
             for (Path file : files.filter(PublicModelsIT::isModel).sorted().toList()) {
                 String name = folder.relativize(file).toString();
                 String set = folder.relativize(file).getName(0).toString();
-                byVerdict.merge((name.equals(set) ? "" : set + ": ") + verdict(name, Files.readAllBytes(file)), 1, Integer::sum);
+                byVerdict.merge(
+                        (name.equals(set) ? "" : set + ": ") + verdict(name, Files.readAllBytes(file)),
+                        1,
+                        Integer::sum);
             }
         }
         Files.write(Path.of("target", "lint.txt"), lines);

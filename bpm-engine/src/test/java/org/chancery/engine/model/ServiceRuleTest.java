@@ -22,8 +22,10 @@ class ServiceRuleTest {
             "shipped",
             Map.of(),
             Map.of(
-                    "settles", Work.Effects.setting(Status.GRANTED, Status.REFUSED).of(NOTHING),
-                    "maySettle", Work.Effects.setting(Status.GRANTED, Status.OPEN).of(NOTHING)));
+                    "settles",
+                            Work.Effects.setting(Status.GRANTED, Status.REFUSED).of(NOTHING),
+                    "maySettle",
+                            Work.Effects.setting(Status.GRANTED, Status.OPEN).of(NOTHING)));
 
     private static final String STEPS = """
             <startEvent id='start' camunda:formRef='f'/>
@@ -86,7 +88,9 @@ class ServiceRuleTest {
                 .isEmpty();
         assertThat(faults(within.formatted("<task id='step'/>"), "start clock sub end"))
                 .containsExactly("end service.no-status");
-        assertThat(faults(within.formatted("<userTask id='step' camunda:candidateGroups='tax'/>"), "start sub clock refuse end"))
+        assertThat(faults(
+                        within.formatted("<userTask id='step' camunda:candidateGroups='tax'/>"),
+                        "start sub clock refuse end"))
                 .containsExactly("step service.before-clock");
     }
 
@@ -118,8 +122,7 @@ class ServiceRuleTest {
         String within = """
                 <subProcess id='sub'><startEvent id='in'/><businessRuleTask id='rule'/><exclusiveGateway id='fit'/>
                 <endEvent id='out'/><endEvent id='unfit'><errorEventDefinition/></endEvent>%s</subProcess>
-                <boundaryEvent id='caught' attachedToRef='sub'><errorEventDefinition/></boundaryEvent>"""
-                .formatted(flows("in rule fit out", "fit unfit"));
+                <boundaryEvent id='caught' attachedToRef='sub'><errorEventDefinition/></boundaryEvent>""".formatted(flows("in rule fit out", "fit unfit"));
         assertThat(faults(within, "start clock clerk sub grant end", "caught refuse otherEnd"))
                 .containsExactly("refuse service.refused-by-machine");
         assertThat(faults(within, "start clock clerk sub grant end", "caught review refuse otherEnd"))
@@ -158,7 +161,15 @@ class ServiceRuleTest {
                         .flatMap(element -> found(new TemplateRule(), element, true).stream()))
                 .map(finding -> finding.replace("t model.template.", ""))
                 .containsExactly(
-                        "register", "numberIn", "prefix", "status", "promised", "statutory", "office", "place", "purpose");
+                        "register",
+                        "numberIn",
+                        "prefix",
+                        "status",
+                        "promised",
+                        "statutory",
+                        "office",
+                        "place",
+                        "purpose");
     }
 
     private static List<String> faults(String more, String... ways) {
@@ -196,7 +207,10 @@ class ServiceRuleTest {
 
     private static String task(String id, String work, String properties) {
         return "<serviceTask id='%s' camunda:delegateExpression='${%s}'><extensionElements><camunda:properties>%s"
-                        .formatted(id, work, properties.replaceAll("(\\S+)=(\\S+)", "<camunda:property name='$1' value='$2'/>"))
+                        .formatted(
+                                id,
+                                work,
+                                properties.replaceAll("(\\S+)=(\\S+)", "<camunda:property name='$1' value='$2'/>"))
                 + "</camunda:properties></extensionElements></serviceTask>";
     }
 }

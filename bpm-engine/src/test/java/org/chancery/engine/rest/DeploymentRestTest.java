@@ -8,8 +8,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.apache.catalina.LifecycleException;
 import org.chancery.engine.EachDatabase;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.casework.LicenceParts;
-import org.chancery.engine.casework.Workbench;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -24,13 +24,14 @@ class DeploymentRestTest {
     @TempDir
     private static Path folder;
 
-    private static Workbench bench;
+    private static BareEngine bench;
     private static RestServer server;
 
     @BeforeAll
     static void start() throws LifecycleException {
         bench = LicenceParts.open();
-        RestParts parts = new RestParts(RestShards.only(new RestShard(bench.engine, bench.tasks())), bench.cases(), bench.enactments());
+        RestParts parts = new RestParts(
+                RestShards.only(new RestShard(bench.engine, bench.tasks())), bench.cases(), bench.enactments());
         server = new RestServer(parts.servlet(), parts.filter(), parts.listener(), folder);
     }
 

@@ -2,9 +2,9 @@ package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.DutyOffice.ALMIGHTY;
-import static org.chancery.engine.casework.Workbench.ADMIN;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
-import static org.chancery.engine.casework.Workbench.AMR_WANG;
+import static org.chancery.engine.casework.BareEngine.ADMIN;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_WANG;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

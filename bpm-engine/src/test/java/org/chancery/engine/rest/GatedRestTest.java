@@ -2,8 +2,8 @@ package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.AUDITOR;
-import static org.chancery.engine.casework.Workbench.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.AUDITOR;
+import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -20,7 +20,7 @@ import org.chancery.engine.EngineNode;
 import org.chancery.engine.EngineRest;
 import org.chancery.engine.Errand;
 import org.chancery.engine.InMemoryLedger;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.identity.Acting;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -151,7 +151,7 @@ class GatedRestTest {
                 () -> jobs.deleteJob(timer.getId()),
                 () -> jobs.setJobRetries(1).jobId(timer.getId()).dueDate(past).execute())) {
             assertThatThrownBy(act).hasMessageContaining("case.timer-not-due");
-            assertThatThrownBy(() -> Acting.as(Workbench.ADMIN, () -> call(act)))
+            assertThatThrownBy(() -> Acting.as(BareEngine.ADMIN, () -> call(act)))
                     .hasMessageContaining("case.timer-not-due");
         }
         assertThat(timer(number).getDuedate()).isEqualTo(timer.getDuedate());
@@ -281,7 +281,7 @@ class GatedRestTest {
     /** A case that waits for its worker. */
     private static String paying() {
         String number = Errand.file(node, "P30D");
-        node.tasks().complete(Workbench.AMR_LI, Errand.task(node, number), Map.of("verdict", "grant"));
+        node.tasks().complete(BareEngine.AMR_LI, Errand.task(node, number), Map.of("verdict", "grant"));
         return number;
     }
 

@@ -25,7 +25,7 @@ import org.apache.tomcat.util.descriptor.web.FilterMap;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.DutyOffice;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.identity.Acting;
 
 /** Operaton's REST API on a free port, and a client for it; a header stands for the log-in. */
@@ -40,13 +40,13 @@ final class RestServer implements AutoCloseable {
     private static final Actor LENT = new Actor("p-lent", "tax", Set.of(Role.CLERK), Set.of("it-worker", "worker"));
 
     private static final Map<String, Actor> ACTORS = Map.ofEntries(
-            Map.entry("founder", Workbench.FOUNDER),
-            Map.entry("li", Workbench.AMR_LI),
-            Map.entry("wang", Workbench.AMR_WANG),
-            Map.entry("zhao", Workbench.TAX_ZHAO),
-            Map.entry("admin", Workbench.ADMIN),
-            Map.entry("analyst", Workbench.ANALYST),
-            Map.entry("auditor", Workbench.AUDITOR),
+            Map.entry("founder", BareEngine.FOUNDER),
+            Map.entry("li", BareEngine.AMR_LI),
+            Map.entry("wang", BareEngine.AMR_WANG),
+            Map.entry("zhao", BareEngine.TAX_ZHAO),
+            Map.entry("admin", BareEngine.ADMIN),
+            Map.entry("analyst", BareEngine.ANALYST),
+            Map.entry("auditor", BareEngine.AUDITOR),
             Map.entry("worker", WORKER),
             Map.entry("rival", RIVAL),
             Map.entry("almighty", DutyOffice.ALMIGHTY),

@@ -15,7 +15,7 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineRest;
 import org.chancery.engine.Errand;
 import org.chancery.engine.ShardedEngine;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
@@ -61,7 +61,7 @@ class ShardsRestIT {
             assertThat(post(server, "li", EAST + "/task/" + task + "/claim", "{}")
                             .statusCode())
                     .isEqualTo(204);
-            PATIENT.complete(engine.tasks(), Workbench.AMR_LI, task, Map.of("verdict", "grant"));
+            PATIENT.complete(engine.tasks(), BareEngine.AMR_LI, task, Map.of("verdict", "grant"));
 
             assertThat(post(server, "worker", FETCH, WORK).body()).isEqualTo("[]");
             assertThat(post(server, "tax-worker", EAST + FETCH, WORK).body()).contains("rest.worker-topic");

@@ -20,7 +20,7 @@ import org.chancery.engine.EngineRest;
 import org.chancery.engine.InMemoryLedger;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.StoppedAudit;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Leaf;
@@ -84,7 +84,7 @@ class WorkerReportsTest {
                 keys);
         EngineRest rest = EngineRest.of(engine);
         server = new RestServer(rest.servlet(), rest.filter(), rest.listener(), folder.resolve("tomcat"));
-        engine.cases().start(Workbench.FOUNDER, "outside", Map.of("company", "x"), "a");
+        engine.cases().start(BareEngine.FOUNDER, "outside", Map.of("company", "x"), "a");
     }
 
     @AfterEach

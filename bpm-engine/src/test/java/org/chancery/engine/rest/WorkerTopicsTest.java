@@ -14,7 +14,7 @@ import org.chancery.engine.EngineNode;
 import org.chancery.engine.EngineRest;
 import org.chancery.engine.Errand;
 import org.chancery.engine.InMemoryLedger;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -68,7 +68,7 @@ class WorkerTopicsTest {
         assertThat(call("worker", "POST", path(number) + "/complete", "{\"workerId\":\"w\"}")
                         .statusCode())
                 .isEqualTo(204);
-        assertThat(node.cases().view(Workbench.FOUNDER, number).summary().status())
+        assertThat(node.cases().view(BareEngine.FOUNDER, number).summary().status())
                 .isEqualTo(Status.GRANTED);
     }
 
@@ -120,7 +120,7 @@ class WorkerTopicsTest {
             refused(call("admin", "POST", path(number) + "/" + act, body), "rest.role");
         }
         assertThat(work(number).getWorkerId()).isNull();
-        assertThat(node.cases().view(Workbench.FOUNDER, number).tokens()).containsExactly("pay");
+        assertThat(node.cases().view(BareEngine.FOUNDER, number).tokens()).containsExactly("pay");
     }
 
     @Test
@@ -192,7 +192,7 @@ class WorkerTopicsTest {
     /** A case that waits for its worker. */
     private static String paying() {
         String number = Errand.file(node, "P30D");
-        node.tasks().complete(Workbench.AMR_LI, Errand.task(node, number), Map.of("verdict", "grant"));
+        node.tasks().complete(BareEngine.AMR_LI, Errand.task(node, number), Map.of("verdict", "grant"));
         return number;
     }
 

@@ -18,7 +18,8 @@ class LanguageTest {
     void eachWordingThatTheHelpShowsIsReadAsItsOwnSentence(Sentence sentence) {
         for (String language : List.of("en", "zh")) {
             for (String wording : sentence.wordings(language)) {
-                String line = wording.replaceAll("<(date time|日期 时间)>", "2026-01-05 09:00").replaceAll("<[^>]+>", "7");
+                String line = wording.replaceAll("<(date time|日期 时间)>", "2026-01-05 09:00")
+                        .replaceAll("<[^>]+>", "7");
                 assertThat(new Scenario(line).lines()).as(line).singleElement().satisfies(read -> {
                     assertThat(read.sentence()).isEqualTo(sentence);
                     assertThat(read.blanks()).hasSize(wording.split("<", -1).length - 1);
@@ -29,10 +30,14 @@ class LanguageTest {
 
     @Test
     void aLineThatIsNotUnderstoodIsNamedWithTheNearestSentences() {
-        Scenarios.Failure failure = new Scenario("# a comment\n\nthe case is ended").unreadable().orElseThrow();
+        Scenarios.Failure failure =
+                new Scenario("# a comment\n\nthe case is ended").unreadable().orElseThrow();
         assertThat(failure.line()).isEqualTo(3);
-        assertThat(failure.reasons().getFirst().details().get("like")).asString().startsWith("the case has ended");
-        assertThat(new Scenario("办件结束了").unreadable().orElseThrow().reasons().toString()).contains("办件已结束");
+        assertThat(failure.reasons().getFirst().details().get("like"))
+                .asString()
+                .startsWith("the case has ended");
+        assertThat(new Scenario("办件结束了").unreadable().orElseThrow().reasons().toString())
+                .contains("办件已结束");
     }
 
     @Test
@@ -64,7 +69,9 @@ class LanguageTest {
                 List.of(Map.of()))) {
             String text = Values.lines("key", value).collect(Collectors.joining("\n  ", "the applicant files\n  ", ""));
             Map<String, Object> read = new Scenario(text).lines().getFirst().values();
-            assertThat(Values.forForm(List.of(), Values.over(Map.of(), read))).as(text).isEqualTo(Map.of("key", value));
+            assertThat(Values.forForm(List.of(), Values.over(Map.of(), read)))
+                    .as(text)
+                    .isEqualTo(Map.of("key", value));
         }
     }
 }

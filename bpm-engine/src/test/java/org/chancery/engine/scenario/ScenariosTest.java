@@ -66,7 +66,12 @@ class ScenariosTest {
         ServiceBundle stall = new ServiceBundle("stall", Stall.FILES.resources(), Map.of("lapse", lapse));
         node = (EngineNode) EngineNode.start(
                 new EngineConfig(
-                        "engine-1", new EngineConfig.Database.Memory(), Clock.systemUTC(), List.of(stall), Map.of(), true),
+                        "engine-1",
+                        new EngineConfig.Database.Memory(),
+                        Clock.systemUTC(),
+                        List.of(stall),
+                        Map.of(),
+                        true),
                 LEDGER,
                 KEYS);
         scenarios = node.workbench().scenarios();
@@ -146,7 +151,8 @@ class ScenariosTest {
                 });
         assertThat(node.processEngine().getManagementService().createJobQuery().list())
                 .hasSize(2)
-                .allSatisfy(timer -> assertThat(timer.getDuedate().toInstant()).isBefore(soon.plus(Duration.ofDays(2))));
+                .allSatisfy(
+                        timer -> assertThat(timer.getDuedate().toInstant()).isBefore(soon.plus(Duration.ofDays(2))));
         assertThat(node.audit(Cast.AUDITOR).differences()).isEmpty();
     }
 
@@ -185,13 +191,17 @@ class ScenariosTest {
 
     @Test
     void theEnginesRefusalsHoldInAScenario() {
-        assertThat(failure(Stall.FILES, FILED + "market does look\nmarket does sign").orElseThrow().reasons())
+        assertThat(failure(Stall.FILES, FILED + "market does look\nmarket does sign")
+                        .orElseThrow()
+                        .reasons())
                 .extracting(Reason::code)
                 .hasSize(2)
                 .startsWith("scenario.refused");
         assertThat(failure(Stall.FILES, "the applicant files").orElseThrow().reasons())
                 .contains(new Reason("metres", "field.required", Map.of()));
-        assertThat(failure(Stall.FILES, SIGNED + "a worker completes pay\n  fee = 0").orElseThrow().reasons())
+        assertThat(failure(Stall.FILES, SIGNED + "a worker completes pay\n  fee = 0")
+                        .orElseThrow()
+                        .reasons())
                 .containsExactly(new Reason("", "scenario.one-of", Map.of("word", "fee", "words", "paid")));
     }
 
@@ -232,15 +242,20 @@ class ScenariosTest {
         assertThat(report.reached().ids()).contains("small", "large", "sign", "late", "toGrace", "grace");
         assertThat(Stream.of(Part.Kind.values()).map(report.reached()::count)).containsExactly(6L, 4L, 2L);
         assertThat(Stream.of(Part.Kind.values()).map(report.whole()::count)).containsExactly(13L, 10L, 2L);
-        assertThat(scenarios.run(ANALYST, files, files.texts().keySet(), (result, left) -> false).results()).hasSize(1);
+        assertThat(scenarios
+                        .run(ANALYST, files, files.texts().keySet(), (result, left) -> false)
+                        .results())
+                .hasSize(1);
     }
 
     @Test
     void whatIsRecordedPlaysAgainAndNoticesAChangeOfTheLaw() {
-        Scene scene = scenarios.record(ANALYST, Stall.FILES, "", new Move.Wait(Instant.parse("2090-03-01T01:00:00Z")), "en");
+        Scene scene =
+                scenarios.record(ANALYST, Stall.FILES, "", new Move.Wait(Instant.parse("2090-03-01T01:00:00Z")), "en");
         Scene begun = scene;
         assertThatThrownBy(() -> take(begun, Map.of(), "en")).isInstanceOf(EngineException.InvalidInput.class);
-        scene = take(scene, Map.of("metres", 12, "roofed", true, "goods", "tea\nthe case has ended", "keeper", ""), "en");
+        scene = take(
+                scene, Map.of("metres", 12, "roofed", true, "goods", "tea\nthe case has ended", "keeper", ""), "en");
         assertThat(scene.nextTimer()).contains(Instant.parse("2090-03-03T01:01:00Z"));
         assertThat(scene.position().orElseThrow().passed()).containsOnly("applied", "toFee", "findFee", "toLook");
         scene = take(scene, Map.of("verdict", "fine"), "zh");

@@ -50,19 +50,23 @@ class TableCheckPropertyTest {
                     "",
                     true,
                     List.of("date(\"2027-01-02\")", "date(\"2027-01-03\")", "date(\"2027-01-05\")"),
-                    IntStream.rangeClosed(1, 6).mapToObj(day -> LocalDate.of(2027, 1, day)).toList()),
+                    IntStream.rangeClosed(1, 6)
+                            .mapToObj(day -> LocalDate.of(2027, 1, day))
+                            .toList()),
             new Type(
                     "date",
                     true,
                     List.of("date and time(\"2027-01-02T00:00:00\")", "date and time(\"2027-01-04T00:00:00\")"),
-                    IntStream.rangeClosed(1, 5).mapToObj(day -> LocalDateTime.of(2027, 1, day, 0, 0)).toList()));
+                    IntStream.rangeClosed(1, 5)
+                            .mapToObj(day -> LocalDateTime.of(2027, 1, day, 0, 0))
+                            .toList()));
 
     @Test
     void theAnalysisFindsWhatTryingEveryInputFinds() {
         long first = Long.getLong("seed", new Random().nextLong());
         System.out.println("TableCheckPropertyTest: -Dseed=" + first);
-        Set<String> unseen = new TreeSet<>(
-                Set.of("table.gap", "table.overlap", "table.disagree", "table.never", "table.shadowed", "table.subsumed"));
+        Set<String> unseen = new TreeSet<>(Set.of(
+                "table.gap", "table.overlap", "table.disagree", "table.never", "table.shadowed", "table.subsumed"));
         for (int i = 0; i < Integer.getInteger("tables", 60) || (!unseen.isEmpty() && i < 1_000); i++) {
             new Trial(first + i).compare().forEach(unseen::remove);
         }
@@ -72,7 +76,8 @@ class TableCheckPropertyTest {
     @Test
     void theEngineMisreadsTrueWithinNotWhichIsThereforeRefused() {
         String file = Written.table("FIRST", "v;boolean | result", List.of("not(true)|1"));
-        assertThat(ENGINE.evaluateDecisionTable(parsed(file), Map.of("v", false))).isEmpty();
+        assertThat(ENGINE.evaluateDecisionTable(parsed(file), Map.of("v", false)))
+                .isEmpty();
         assertThat(Written.verdict(file).errors()).extracting(Finding::code).containsExactly("table.misread");
     }
 
@@ -89,7 +94,9 @@ class TableCheckPropertyTest {
         Trial(long seed) {
             random = new Random(seed * 0x9E3779B97F4A7C15L);
             policy = one(POLICIES);
-            types = Stream.generate(() -> one(TYPES)).limit(1 + random.nextInt(2)).toList();
+            types = Stream.generate(() -> one(TYPES))
+                    .limit(1 + random.nextInt(2))
+                    .toList();
             head = IntStream.range(0, types.size())
                             .mapToObj(i -> "v" + i + ";" + types.get(i).head() + "|")
                             .collect(Collectors.joining())
@@ -98,15 +105,23 @@ class TableCheckPropertyTest {
                 conditions.add(types.stream().map(type -> cell(type) + "|").collect(Collectors.joining()));
                 results.add(random.nextInt(2));
             }
-            numbering = parsed(Written.table("RULE ORDER", head, rows().mapToObj(row -> conditions.get(row) + row).toList()));
+            numbering = parsed(Written.table(
+                    "RULE ORDER",
+                    head,
+                    rows().mapToObj(row -> conditions.get(row) + row).toList()));
             story = "seed " + seed + ": " + policy + " " + head + " " + conditions + " " + results;
         }
 
         /** @return the codes that were found */
         List<String> compare() {
-            String file = Written.table(policy, head, rows().mapToObj(row -> conditions.get(row) + results.get(row)).toList());
+            String file = Written.table(
+                    policy,
+                    head,
+                    rows().mapToObj(row -> conditions.get(row) + results.get(row))
+                            .toList());
             Verdict verdict = Written.verdict(file);
-            List<Finding> found = Stream.concat(verdict.errors().stream(), verdict.warnings().stream()).toList();
+            List<Finding> found = Stream.concat(verdict.errors().stream(), verdict.warnings().stream())
+                    .toList();
             List<Map<String, Object>> inputs = inputs();
             List<List<Integer>> hits = inputs.stream().map(this::matching).toList();
             boolean exclusive = List.of("UNIQUE", "ANY").contains(policy);
@@ -117,14 +132,18 @@ class TableCheckPropertyTest {
                     .isEqualTo(exclusive && inputs.stream().anyMatch(input -> fails(real, input)));
             assertThat(named(found, "table.overlap|table.disagree"))
                     .as("overlaps; %s", story)
-                    .isEqualTo(rows().filter(row -> hits.stream().anyMatch(hit -> clashes(row, hit))).boxed().toList());
+                    .isEqualTo(rows().filter(row -> hits.stream().anyMatch(hit -> clashes(row, hit)))
+                            .boxed()
+                            .toList());
             assertThat(found.stream().anyMatch(finding -> finding.code().equals("table.gap")))
                     .as("gap; %s", story)
                     .isEqualTo(hits.contains(List.of()));
             assertThat(named(found, "table.never|table.shadowed|table.subsumed"))
                     .as("idle rows; %s", story)
                     .isEqualTo(idle(hits));
-            found.stream().filter(finding -> finding.details().containsKey("example")).forEach(finding -> tryExample(real, finding));
+            found.stream()
+                    .filter(finding -> finding.details().containsKey("example"))
+                    .forEach(finding -> tryExample(real, finding));
             return found.stream().map(Finding::code).toList();
         }
 
@@ -143,14 +162,16 @@ class TableCheckPropertyTest {
                     && hit.stream()
                             .filter(other -> other < row)
                             .anyMatch(other -> policy.equals("UNIQUE")
-                                    || (policy.equals("ANY") && !results.get(other).equals(results.get(row))));
+                                    || (policy.equals("ANY")
+                                            && !results.get(other).equals(results.get(row))));
         }
 
         /** Takes away each row without which every result is the same, from the last one up. */
         private List<Integer> idle(List<List<Integer>> hits) {
             Set<Integer> gone = new TreeSet<>();
             for (int row = conditions.size() - 1; row >= 0; row--) {
-                List<Object> before = hits.stream().map(hit -> outcome(hit, gone)).toList();
+                List<Object> before =
+                        hits.stream().map(hit -> outcome(hit, gone)).toList();
                 gone.add(row);
                 if (!before.equals(hits.stream().map(hit -> outcome(hit, gone)).toList())) {
                     gone.remove(row);
@@ -197,7 +218,9 @@ class TableCheckPropertyTest {
             if (random.nextInt(5) == 0) {
                 return "-";
             }
-            String tests = Stream.generate(() -> test(type)).limit(1 + random.nextInt(2)).collect(Collectors.joining(","));
+            String tests = Stream.generate(() -> test(type))
+                    .limit(1 + random.nextInt(2))
+                    .collect(Collectors.joining(","));
             String cell = random.nextInt(4) == 0 ? "not(" + tests + ")" : tests;
             return cell.matches("true,.*|not\\((.*,)?true[,)].*") ? cell(type) : cell; // refused: see the next test
         }
@@ -209,7 +232,8 @@ class TableCheckPropertyTest {
                 case 1 -> "[" + constant + "," + one(type.constants()) + "]";
                 case 2, 3, 4, 5, 6, 7 -> constant;
                 case 8, 9, 10, 11, 12, 13, 14 -> one(List.of("<", "<=", ">", ">=")) + constant;
-                default -> one(List.of("[", "(", "]")) + constant + ".." + one(type.constants()) + one(List.of("]", ")"));
+                default ->
+                    one(List.of("[", "(", "]")) + constant + ".." + one(type.constants()) + one(List.of("]", ")"));
             };
         }
 

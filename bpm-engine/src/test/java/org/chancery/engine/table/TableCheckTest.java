@@ -18,7 +18,12 @@ class TableCheckTest {
 
     @Test
     void aGapComesWithAnExample() {
-        assertThat(found("UNIQUE", "kind;string;\"a\",\"b\" | age;number | fee", "\"a\"|-|1", "\"b\"|<18|2", "\"b\"|>18|3"))
+        assertThat(found(
+                        "UNIQUE",
+                        "kind;string;\"a\",\"b\" | age;number | fee",
+                        "\"a\"|-|1",
+                        "\"b\"|<18|2",
+                        "\"b\"|>18|3"))
                 .containsExactly("warning d table.gap example=kind = \"b\", age = 18");
     }
 
@@ -35,7 +40,8 @@ class TableCheckTest {
     void stringsAreEndlessUnlessTheAllowedOnesAreListed() {
         assertThat(found("UNIQUE", "kind;string | fee", "\"a\"|1", "\"b\"|2"))
                 .containsExactly("warning d table.gap example=kind = \"…\"");
-        assertThat(found("UNIQUE", "kind;string;\"a\",\"b\" | fee", "\"a\"|1", "\"b\"|2")).isEmpty();
+        assertThat(found("UNIQUE", "kind;string;\"a\",\"b\" | fee", "\"a\"|1", "\"b\"|2"))
+                .isEmpty();
     }
 
     @Test
@@ -54,8 +60,10 @@ class TableCheckTest {
         assertThat(found("FIRST", AGE, "<18|1", ">=18|2", "[10..20]|3"))
                 .containsExactly("warning r3 table.shadowed others=1, 2 row=3");
         assertThat(found("ANY", AGE, "<18|1", "-|1")).containsExactly("warning r1 table.subsumed others=2 row=1");
-        assertThat(found("COLLECT:MAX", AGE, "<18|1", "-|2")).containsExactly("warning r1 table.subsumed others=2 row=1");
-        assertThat(found("COLLECT:SUM", AGE, "<18|1", "-|2", "(1..2)|3")).containsExactly("warning r3 table.never row=3");
+        assertThat(found("COLLECT:MAX", AGE, "<18|1", "-|2"))
+                .containsExactly("warning r1 table.subsumed others=2 row=1");
+        assertThat(found("COLLECT:SUM", AGE, "<18|1", "-|2", "(1..2)|3"))
+                .containsExactly("warning r3 table.never row=3");
     }
 
     @Test
@@ -75,13 +83,29 @@ class TableCheckTest {
 
     @Test
     void aColumnWithoutATypeMayAllowValuesOfSeveralKinds() {
-        assertThat(codes("FIRST", "age;integer | fee;;\"waived\", >= 0", "< 18|\"waived\"", "< 60|5", "< 70|-1", "-|\"no\""))
+        assertThat(codes(
+                        "FIRST",
+                        "age;integer | fee;;\"waived\", >= 0",
+                        "< 18|\"waived\"",
+                        "< 60|5",
+                        "< 70|-1",
+                        "-|\"no\""))
                 .containsExactly("error r3 table.not-allowed", "error r4 table.not-allowed");
     }
 
     @Test
     void cellsAreFeelAndFitTheirColumn() {
-        assertThat(codes("COLLECT", "kind;string;\"a\" | fee;integer;[0..9]", "-|1", "= \"a\"|1", "5|1", "\"b\"|1", "-|1.5", "-|10", "-|1 +", "-|-|1"))
+        assertThat(codes(
+                        "COLLECT",
+                        "kind;string;\"a\" | fee;integer;[0..9]",
+                        "-|1",
+                        "= \"a\"|1",
+                        "5|1",
+                        "\"b\"|1",
+                        "-|1.5",
+                        "-|10",
+                        "-|1 +",
+                        "-|-|1"))
                 .filteredOn(finding -> finding.startsWith("error"))
                 .containsExactly(
                         "error r2 table.feel",
@@ -102,13 +126,14 @@ class TableCheckTest {
         String withDefault = Written.table("FIRST", AGE, List.of("-|1"))
                 .replace("</output>", "<defaultOutputEntry><text>0</text></defaultOutputEntry></output>");
         assertThat(codes(Written.verdict(withDefault))).containsExactly("error d table.default");
-        assertThat(codes(Written.verdict(Written.file("<decision id='d'/>")))).containsExactly("error d table.no-logic");
+        assertThat(codes(Written.verdict(Written.file("<decision id='d'/>"))))
+                .containsExactly("error d table.no-logic");
     }
 
     @Test
     void requirementsLeadSomewhereAndNeverBack() {
-        String file = Written.file(
-                requiring("a", "b") + requiring("b", "a") + requiring("c", "a") + requiring("d", "gone"));
+        String file =
+                Written.file(requiring("a", "b") + requiring("b", "a") + requiring("c", "a") + requiring("d", "gone"));
         assertThat(codes(Written.verdict(file)))
                 .containsExactly("error a table.circle", "error b table.circle", "error d table.requirement");
     }
@@ -126,7 +151,8 @@ class TableCheckTest {
     @Test
     void aTableThatIsAPuzzleIsGivenUpAndSaidToBe() {
         Random random = new Random(1);
-        String head = IntStream.range(0, 120).mapToObj(i -> "b" + i + ";boolean|").collect(Collectors.joining());
+        String head =
+                IntStream.range(0, 120).mapToObj(i -> "b" + i + ";boolean|").collect(Collectors.joining());
         String[] rows = Stream.generate(() -> {
                     String[] cells = Stream.generate(() -> "-").limit(120).toArray(String[]::new);
                     random.ints(3, 0, 120).forEach(i -> cells[i] = String.valueOf(random.nextBoolean()));
@@ -161,11 +187,14 @@ class TableCheckTest {
     }
 
     private static List<String> codes(Verdict verdict) {
-        return lines(verdict).map(line -> line.replaceAll("(table\\.\\S+).*", "$1")).toList();
+        return lines(verdict)
+                .map(line -> line.replaceAll("(table\\.\\S+).*", "$1"))
+                .toList();
     }
 
     private static List<String> found(String policy, String head, String... rows) {
-        return lines(Written.verdict(Written.table(policy, head, List.of(rows)))).toList();
+        return lines(Written.verdict(Written.table(policy, head, List.of(rows))))
+                .toList();
     }
 
     private static Stream<String> lines(Verdict verdict) {

@@ -31,10 +31,12 @@ final class Written {
             List<String> column = parts(columns.get(i) + ";;", ";");
             String type = column.get(1).isEmpty() ? "" : " typeRef='" + column.get(1) + "'";
             boolean input = i < columns.size() - 1;
-            String allowed = column.get(2).isEmpty() ? "" : text(input ? "inputValues" : "outputValues", "", column.get(2));
+            String allowed =
+                    column.get(2).isEmpty() ? "" : text(input ? "inputValues" : "outputValues", "", column.get(2));
             xml.append(
                     input
-                            ? "<input id='c" + i + "'>" + text("inputExpression", type, column.get(0)) + allowed + "</input>"
+                            ? "<input id='c" + i + "'>" + text("inputExpression", type, column.get(0)) + allowed
+                                    + "</input>"
                             : "<output id='out' name='" + column.get(0) + "'" + type + ">" + allowed + "</output>");
         }
         for (int row = 0; row < rows.size(); row++) {
@@ -55,7 +57,11 @@ final class Written {
         try {
             DocumentBuilderFactory xml = DocumentBuilderFactory.newDefaultNSInstance();
             return new TableCheck()
-                    .of("fee.dmn", xml.newDocumentBuilder().parse(new InputSource(new StringReader(file))).getDocumentElement());
+                    .of(
+                            "fee.dmn",
+                            xml.newDocumentBuilder()
+                                    .parse(new InputSource(new StringReader(file)))
+                                    .getDocumentElement());
         } catch (ParserConfigurationException | SAXException | IOException e) {
             throw new AssertionError(file, e);
         }

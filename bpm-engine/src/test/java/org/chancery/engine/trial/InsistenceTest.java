@@ -2,7 +2,7 @@ package org.chancery.engine.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;

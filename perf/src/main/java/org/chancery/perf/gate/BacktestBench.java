@@ -49,10 +49,11 @@ public final class BacktestBench {
                 Engine engine = Variant.engine(folder.resolve("engine"), quorum.ledger(), quorum.personKeys())) {
             long began = System.nanoTime();
             List<String> numbers = fill(new P01Load(engine.cases(), engine.tasks()), cases);
-            System.out.printf("%d cases of %d records each made in %.0f s%n", cases, P01Load.TRANSACTIONS, since(began));
+            System.out.printf(
+                    "%d cases of %d records each made in %.0f s%n", cases, P01Load.TRANSACTIONS, since(began));
             ModelFiles inForce = engine.workbench().drafts().files(ANALYST, new Edition.Deployed(EstService.KEY, 1));
-            ModelFiles stricter =
-                    inForce.with(Map.of(TABLE, inForce.texts().get(TABLE).replace(" 70<", " 50<").replace("..70)", "..50)")));
+            ModelFiles stricter = inForce.with(Map.of(
+                    TABLE, inForce.texts().get(TABLE).replace(" 70<", " 50<").replace("..70)", "..50)")));
             Backtests backtests = engine.workbench().backtests();
             measure(backtests, "a threshold changed, first run", stricter, cases);
             measure(backtests, "unchanged", inForce, cases);

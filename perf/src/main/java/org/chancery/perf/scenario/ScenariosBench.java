@@ -50,10 +50,13 @@ public final class ScenariosBench {
         System.out.println(Machine.told(folder));
         try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine("bench.example/main", folder));
                 Engine engine = EngineNode.start(config, quorum.ledger(), quorum.personKeys())) {
-            measure(engine.workbench().scenarios(), ModelFiles.read(est.resources()).with(est.scenarios()));
+            measure(
+                    engine.workbench().scenarios(),
+                    ModelFiles.read(est.resources()).with(est.scenarios()));
         } finally {
             try (Stream<Path> all = Files.walk(folder)) {
-                all.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
+                all.sorted(Comparator.reverseOrder())
+                        .forEach(path -> path.toFile().delete());
             }
         }
     }
@@ -84,6 +87,8 @@ public final class ScenariosBench {
     }
 
     private static void tell(String what, int rounds, IntFunction<Long> round) {
-        System.out.printf("%-42s %s ms%n", what, IntStream.range(0, rounds).mapToObj(round).toList());
+        System.out.printf(
+                "%-42s %s ms%n",
+                what, IntStream.range(0, rounds).mapToObj(round).toList());
     }
 }

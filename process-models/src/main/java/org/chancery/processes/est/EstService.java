@@ -1,6 +1,5 @@
 package org.chancery.processes.est;
 
-import org.chancery.engine.Work.Effects;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Cases.Status;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Work;
+import org.chancery.engine.Work.Effects;
 import org.chancery.processes.LegalCounting;
 import org.chancery.processes.ShippedScenarios;
 import org.chancery.rules.LegalClock;
@@ -40,16 +40,26 @@ public final class EstService {
     public static ServiceBundle bundle(LegalClock clock) {
         ReferenceData data = ReferenceData.demonstration();
         Map<String, Work> works = Map.of(
-                "estCheck", new CheckParticulars(clock, data),
-                "estAskSupplement", Effects.setting(Status.SUPPLEMENT_ASKED).of(new AskSupplement(clock)),
-                "estStartClock", Effects.CLOCK.of(new StartClock()),
-                "estIssue", new IssueLicence(),
-                "estPromisedMissed", context -> context.set("promisedMissed", true),
-                "estStatutoryMissed", context -> context.set("statutoryMissed", true),
-                "estPackage", Effects.setting(Status.GRANTED, Status.GRANTED_IN_PART).of(new DeliverResults()),
-                "estRemedied", new CloseRemedy(),
-                "estRefuse", Effects.setting(Status.REFUSED).of(new RefuseRegistration()),
-                "estWithdraw", Effects.setting(Status.WITHDRAWN).of(EstService::withdraw));
+                "estCheck",
+                new CheckParticulars(clock, data),
+                "estAskSupplement",
+                Effects.setting(Status.SUPPLEMENT_ASKED).of(new AskSupplement(clock)),
+                "estStartClock",
+                Effects.CLOCK.of(new StartClock()),
+                "estIssue",
+                new IssueLicence(),
+                "estPromisedMissed",
+                context -> context.set("promisedMissed", true),
+                "estStatutoryMissed",
+                context -> context.set("statutoryMissed", true),
+                "estPackage",
+                Effects.setting(Status.GRANTED, Status.GRANTED_IN_PART).of(new DeliverResults()),
+                "estRemedied",
+                new CloseRemedy(),
+                "estRefuse",
+                Effects.setting(Status.REFUSED).of(new RefuseRegistration()),
+                "estWithdraw",
+                Effects.setting(Status.WITHDRAWN).of(EstService::withdraw));
         return new ServiceBundle(
                 KEY,
                 resources(),

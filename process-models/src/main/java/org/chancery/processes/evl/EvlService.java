@@ -1,6 +1,5 @@
 package org.chancery.processes.evl;
 
-import org.chancery.engine.Work.Effects;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +11,7 @@ import org.chancery.engine.Cases;
 import org.chancery.engine.Ratings;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Work;
+import org.chancery.engine.Work.Effects;
 import org.chancery.processes.ShippedScenarios;
 import org.chancery.rules.LegalClock;
 
@@ -36,7 +36,9 @@ public final class EvlService {
                 "evlOfferAppeal", dates::offerAppeal,
                 "evlTakeAppeal", dates::takeAppeal,
                 "evlReopen", dates::reopen,
-                "evlClose", Effects.setting(Cases.Status.GRANTED, Cases.Status.REFUSED).of(EvlService::close));
+                "evlClose",
+                        Effects.setting(Cases.Status.GRANTED, Cases.Status.REFUSED)
+                                .of(EvlService::close));
         return new ServiceBundle(
                 KEY, resources(), works, Optional.empty(), Map.of(), ShippedScenarios.of(KEY, SCENARIOS));
     }

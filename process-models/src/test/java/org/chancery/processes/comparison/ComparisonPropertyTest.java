@@ -66,10 +66,14 @@ class ComparisonPropertyTest {
             ModelFiles one = ModelFiles.of(Map.of("model" + suffix, text));
             ModelFiles other = ModelFiles.of(Map.of("model" + suffix, mutant.respelt()));
 
-            List<Change> changes = random.nextBoolean() ? FileChanges.between(one, other) : FileChanges.between(other, one);
+            List<Change> changes =
+                    random.nextBoolean() ? FileChanges.between(one, other) : FileChanges.between(other, one);
 
             String which = "seed %d, round %d: %s".formatted(seed, round, mutation);
-            assertThat(changes).as(which).isNotEmpty().noneMatch(change -> change.code().endsWith("unreadable"));
+            assertThat(changes)
+                    .as(which)
+                    .isNotEmpty()
+                    .noneMatch(change -> change.code().endsWith("unreadable"));
             assertThat(changes.getFirst().severity() != Severity.COSMETIC || mutation.mayBeCosmetic())
                     .as("%s is not cosmetic: %s", which, changes)
                     .isTrue();
@@ -86,6 +90,7 @@ class ComparisonPropertyTest {
 
     private static ModelFiles shipped() {
         return ModelFiles.read(EstService.bundle(LegalClock.china()).resources())
-                .with(ModelFiles.read(EvlService.bundle(LegalClock.china()).resources()).texts());
+                .with(ModelFiles.read(EvlService.bundle(LegalClock.china()).resources())
+                        .texts());
     }
 }

@@ -33,10 +33,12 @@ final class JsonMutant implements Mutant {
     }
 
     private void collect(JsonNode node) {
-        node.properties().stream().filter(member -> !IDLE.contains(member.getKey())).forEach(member -> {
-            members.add(new Member((ObjectNode) node, member.getKey()));
-            collect(member.getValue());
-        });
+        node.properties().stream()
+                .filter(member -> !IDLE.contains(member.getKey()))
+                .forEach(member -> {
+                    members.add(new Member((ObjectNode) node, member.getKey()));
+                    collect(member.getValue());
+                });
         if (node.isArray()) {
             node.forEach(this::collect);
         }
@@ -46,8 +48,10 @@ final class JsonMutant implements Mutant {
     @Override
     public Mutation mutate() {
         String name = any(members.stream().map(Member::name).distinct().toList());
-        ObjectNode owner =
-                any(members.stream().filter(one -> one.name().equals(name)).toList()).owner();
+        ObjectNode owner = any(members.stream()
+                        .filter(one -> one.name().equals(name))
+                        .toList())
+                .owner();
         JsonNode value = owner.get(name);
         String what = name + " of " + owner;
         if (value instanceof ArrayNode list && !list.isEmpty()) {

@@ -43,7 +43,8 @@ final class XmlMutant implements Mutant {
 
     private void collect(Element around) {
         for (Element element : children(around)) {
-            if (!IDLE.contains(element.getLocalName()) && !element.getNamespaceURI().matches(".*DI/?")) {
+            if (!IDLE.contains(element.getLocalName())
+                    && !element.getNamespaceURI().matches(".*DI/?")) {
                 elements.add(element);
                 collect(element);
             }
@@ -65,7 +66,8 @@ final class XmlMutant implements Mutant {
             case 6 -> exchange(element);
             default -> reparent(element);
         };
-        return made.map(one -> new Mutation(one.what() + " at " + tag + " " + element.getAttribute("id"), one.mayBeCosmetic()))
+        return made.map(one ->
+                        new Mutation(one.what() + " at " + tag + " " + element.getAttribute("id"), one.mayBeCosmetic()))
                 .orElseGet(this::mutate);
     }
 
@@ -140,7 +142,10 @@ final class XmlMutant implements Mutant {
     private Optional<Mutation> exchange(Element element) {
         Element other = any(named(element.getLocalName()));
         String text = element.getTextContent();
-        if (!children(element).isEmpty() || text.isBlank() || text.equals(other.getTextContent()) || SHOWN.contains(element.getLocalName())) {
+        if (!children(element).isEmpty()
+                || text.isBlank()
+                || text.equals(other.getTextContent())
+                || SHOWN.contains(element.getLocalName())) {
             return Optional.empty();
         }
         element.setTextContent(other.getTextContent());
@@ -178,7 +183,11 @@ final class XmlMutant implements Mutant {
         Collections.shuffle(attributes, random);
         for (Attr one : attributes) {
             String value = one.getValue().replaceFirst("^bpmn:(?=tFormal)", prefix(element.getNamespaceURI()));
-            xml.append(' ').append(name(one)).append("='").append(escaped(value)).append('\'');
+            xml.append(' ')
+                    .append(name(one))
+                    .append("='")
+                    .append(escaped(value))
+                    .append('\'');
         }
         xml.append(any(List.of(">", ">\r\n\t", "><!-- -->")));
         for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
@@ -192,7 +201,9 @@ final class XmlMutant implements Mutant {
     }
 
     private String name(Node node) {
-        return node.getNamespaceURI() == null ? node.getNodeName() : prefix(node.getNamespaceURI()) + node.getLocalName();
+        return node.getNamespaceURI() == null
+                ? node.getNodeName()
+                : prefix(node.getNamespaceURI()) + node.getLocalName();
     }
 
     private String prefix(String namespace) {

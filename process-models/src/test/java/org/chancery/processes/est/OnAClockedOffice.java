@@ -138,8 +138,7 @@ abstract class OnAClockedOffice {
 
     static String file(String when) {
         clock.move(at(when));
-        Map<String, Object> form =
-                new HashMap<>(EngineOffice.usual());
+        Map<String, Object> form = new HashMap<>(EngineOffice.usual());
         String mark = "-" + ++filed;
         List.of("companyName", "address").forEach(field -> form.put(field, form.get(field) + mark));
         return PATIENT.on(() -> engine.cases().start(FOUNDER, EstService.KEY, form, "key" + mark));

@@ -48,8 +48,7 @@ class EvlScenarioIT {
     static void open() {
         MovableClock clock = new MovableClock(Instant.parse("2026-11-23T00:00:00Z"));
         LegalClock legal = LegalClock.china();
-        office = new EngineOffice(
-                data, clock, List.of(EstService.bundle(legal), EVL), EstChecks.all(clock, legal));
+        office = new EngineOffice(data, clock, List.of(EstService.bundle(legal), EVL), EstChecks.all(clock, legal));
     }
 
     @AfterAll

@@ -174,7 +174,9 @@ public final class EngineOffice implements AutoCloseable {
     public void play(ServiceBundle service, String file) {
         fresh(Set.of("companyName", "address"));
         Play play = new Play(office, service.name(), Scenario.usualIn(service.scenarios()));
-        assertThat(play.run(new Scenario(service.scenarios().get(file)))).as(file).isEmpty();
+        assertThat(play.run(new Scenario(service.scenarios().get(file))))
+                .as(file)
+                .isEmpty();
     }
 
     public void clock(Instant now) {

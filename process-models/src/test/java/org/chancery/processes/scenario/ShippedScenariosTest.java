@@ -2,9 +2,6 @@ package org.chancery.processes.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
-import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +19,8 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Scenarios;
 import org.chancery.engine.Scenarios.Part;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.ledger.Quorum;
+import org.chancery.ledger.QuorumConfig;
 import org.chancery.processes.est.EstChecks;
 import org.chancery.processes.est.EstService;
 import org.chancery.processes.evl.EvlService;
@@ -29,6 +28,7 @@ import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The scenarios that come with the services, by the very call that the analyst's screen makes. */
 class ShippedScenariosTest {
@@ -79,7 +79,8 @@ class ShippedScenariosTest {
 
     @Test
     void aScenarioPausesAndExtendsTheLegalClock() {
-        ModelFiles files = ModelFiles.read(EST.resources()).with(EST.scenarios()).with(Map.of("own.scenario", """
+        ModelFiles files =
+                ModelFiles.read(EST.resources()).with(EST.scenarios()).with(Map.of("own.scenario", """
                 it is 2026-11-23 09:00
                 the applicant files as usual
                 amr pauses the clock for INSPECTION
@@ -107,7 +108,8 @@ class ShippedScenariosTest {
         Scenarios.Report report = engine.workbench().scenarios().run(ANALYST, files);
         assertThat(report.results())
                 .hasSize(service.scenarios().size() - 1)
-                .allSatisfy(result -> assertThat(result.failure()).as(result.file()).isEmpty());
+                .allSatisfy(
+                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
         return report;
     }
 }

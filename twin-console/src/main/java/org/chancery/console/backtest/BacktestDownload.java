@@ -38,7 +38,16 @@ class BacktestDownload {
         for (Case one : cases) {
             String filed = LOCAL.format(one.filed().atZone(time.zone()));
             for (Difference it : one.differences()) {
-                csv.row(one.number(), filed, one.verdict(), it.change().kind(), it.change().subject(), it.before(), it.after(), "", "");
+                csv.row(
+                        one.number(),
+                        filed,
+                        one.verdict(),
+                        it.change().kind(),
+                        it.change().subject(),
+                        it.before(),
+                        it.after(),
+                        "",
+                        "");
             }
             if (one.doubt().isPresent()) {
                 Doubt doubt = one.doubt().get();

@@ -41,10 +41,12 @@ public class BacktestSummary extends Div {
         if (summary.changed() == 0 && summary.undecided() == 0) {
             return getTranslation("backtest.headline.none", summary.cases());
         }
-        StringBuilder words = new StringBuilder(getTranslation("backtest.headline", summary.changed(), summary.cases()));
+        StringBuilder words =
+                new StringBuilder(getTranslation("backtest.headline", summary.changed(), summary.cases()));
         whole.filter(result -> summary.changed() > 0).ifPresent(result -> {
             words.append(getTranslation("backtest.headline.outcomes", result.outcomes()));
-            result.median().ifPresent(median -> words.append(getTranslation("backtest.headline.median", signed(median))));
+            result.median()
+                    .ifPresent(median -> words.append(getTranslation("backtest.headline.median", signed(median))));
         });
         if (summary.undecided() > 0) {
             words.append(getTranslation("backtest.headline.undecided", summary.undecided()));

@@ -54,9 +54,10 @@ final class BacktestWords {
                 switch (change.kind()) {
                     case STATUS, DURATION -> "";
                     case END, STEP, TIMER -> element(subject);
-                    case BRANCH -> Optional.ofNullable(ways.get(subject))
-                            .map(way -> t("backtest.way", element(way.from()), element(way.to())))
-                            .orElse(subject);
+                    case BRANCH ->
+                        Optional.ofNullable(ways.get(subject))
+                                .map(way -> t("backtest.way", element(way.from()), element(way.to())))
+                                .orElse(subject);
                     case DECISION, WITHHELD_DECISION -> output(subject);
                     case DEADLINE, LATE -> t("backtest.limit." + subject);
                 });

@@ -50,8 +50,11 @@ class Findings extends Div {
         Div counts = new Div();
         counts.addClassName("backtest-counts");
         Div doubts = new Div();
-        counted(counts, "kinds", result.kinds(), change ->
-                new Anchor(Listing.address(draft.id(), Listing.key(change), 1), words.of(change)));
+        counted(
+                counts,
+                "kinds",
+                result.kinds(),
+                change -> new Anchor(Listing.address(draft.id(), Listing.key(change), 1), words.of(change)));
         counted(doubts, "doubts", result.doubts(), doubt -> new Span(words.of(doubt)));
         counted(doubts, "assumed", result.assumed(), assumption -> new Span(words.of(assumption)));
         counts.add(doubts);
@@ -71,7 +74,8 @@ class Findings extends Div {
         }
         String title = getTranslation("backtest." + name);
         Rows rows = new Rows(
-                title, List.of(getTranslation("backtest." + name + ".column"), getTranslation("backtest.column.cases")));
+                title,
+                List.of(getTranslation("backtest." + name + ".column"), getTranslation("backtest.column.cases")));
         counts.stream()
                 .limit(MOST_ROWS)
                 .forEach(count ->

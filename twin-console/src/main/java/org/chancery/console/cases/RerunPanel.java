@@ -71,7 +71,8 @@ class RerunPanel extends Div {
                         getTranslation("rerun." + rerun.finding()),
                         getTranslation("rerun." + rerun.finding() + ".text", title, rerun.version())),
                 facts(rerun, table));
-        table.ifPresent(decision -> found.add(new NativeDetails(getTranslation("rerun.table"), marked(decision, rerun))));
+        table.ifPresent(
+                decision -> found.add(new NativeDetails(getTranslation("rerun.table"), marked(decision, rerun))));
         Paragraph source = new Paragraph(new Span(getTranslation("rerun.source")), new Span(rerun.model()));
         source.addClassName("rerun-source");
         found.add(source);
@@ -98,7 +99,8 @@ class RerunPanel extends Div {
                     .orElse(output.name());
             String then = value(output.name(), output.state(), output.value());
             String now = value(output.name(), output.state(), output.now());
-            boolean differs = rerun.finding() == Rerun.Finding.DIFFERENT && !output.now().equals(output.value());
+            boolean differs =
+                    rerun.finding() == Rerun.Finding.DIFFERENT && !output.now().equals(output.value());
             facts.fact(
                     getTranslation("rerun.output", name),
                     differs ? getTranslation("rerun.output.now", then, now) : then);

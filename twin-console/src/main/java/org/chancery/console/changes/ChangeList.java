@@ -29,7 +29,8 @@ public class ChangeList extends Div {
             none.addClassName("empty");
             add(none);
         } else {
-            add(new OrderedList(changes.stream().map(change -> item(change, show)).toArray(ListItem[]::new)));
+            add(new OrderedList(
+                    changes.stream().map(change -> item(change, show)).toArray(ListItem[]::new)));
         }
     }
 

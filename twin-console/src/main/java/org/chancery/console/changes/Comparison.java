@@ -21,11 +21,16 @@ class Comparison extends Div {
      * @param address of this comparison with a severity's name, or with the empty text
      */
     Comparison(
-            Editions editions, Optional<Edition> before, Edition after, String severity, UnaryOperator<String> address) {
+            Editions editions,
+            Optional<Edition> before,
+            Edition after,
+            String severity,
+            UnaryOperator<String> address) {
         addClassName("comparison");
         Side was = editions.side(true, before, Optional.of(after));
         Side is = editions.side(false, Optional.of(after), before);
-        List<Change> all = editions.bench().workbench().comparisons().between(editions.actor(), was.files(), is.files());
+        List<Change> all =
+                editions.bench().workbench().comparisons().between(editions.actor(), was.files(), is.files());
         if (all.isEmpty()) {
             add(new ChangeList(all));
             return;
@@ -50,7 +55,8 @@ class Comparison extends Div {
     private Anchor filter(String severity, List<Change> changes, String chosen, UnaryOperator<String> address) {
         String words = getTranslation(severity.isEmpty() ? "changes.all" : "changes.severity." + severity);
         Anchor link = new Anchor();
-        link.setText(getTranslation("changes.count", words, changes.stream().mapToInt(Change::count).sum()));
+        link.setText(getTranslation(
+                "changes.count", words, changes.stream().mapToInt(Change::count).sum()));
         link.getElement().setAttribute("data-filter", severity);
         if (!changes.isEmpty()) {
             link.setHref(address.apply(severity));

@@ -43,8 +43,8 @@ class EditionBar extends Div {
         }
         NativeButton compare = new NativeButton(
                 getTranslation("changes.compare"),
-                click -> getUI().ifPresent(
-                        ui -> ui.navigate(address.apply(Edition.parse(was.value()), Editions.parse(is.value())))));
+                click -> getUI().ifPresent(ui ->
+                        ui.navigate(address.apply(Edition.parse(was.value()), Editions.parse(is.value())))));
         compare.setId("compare");
         compare.addClassName("action");
         add(compare, sharing(Editions.address(before, after)));

@@ -59,7 +59,8 @@ record Editions(Bench bench, Actor actor, Locale locale) {
                         .filter(one -> !one.name().isEmpty()
                                 || one.number() > draft.revision() - LATEST
                                 || one.number() == drafted.revision())
-                        .forEach(one -> offered.put(new Edition.Drafted(draft.id(), one.number()).text(), title(draft, one)));
+                        .forEach(one ->
+                                offered.put(new Edition.Drafted(draft.id(), one.number()).text(), title(draft, one)));
             }
         }
         List<String> services = editions.stream().map(this::service).toList();
@@ -73,7 +74,8 @@ record Editions(Bench bench, Actor actor, Locale locale) {
     String service(Edition edition) {
         return switch (edition) {
             case Edition.Deployed deployed -> deployed.service();
-            case Edition.Drafted drafted -> drafts().draft(actor, drafted.draft()).service();
+            case Edition.Drafted drafted ->
+                drafts().draft(actor, drafted.draft()).service();
         };
     }
 
@@ -82,7 +84,10 @@ record Editions(Bench bench, Actor actor, Locale locale) {
             case Edition.Deployed deployed ->
                 t("changes.version", deployed.version(), bench.service(deployed.service(), locale));
             case Edition.Drafted drafted ->
-                t("changes.revision", drafted.revision(), drafts().draft(actor, drafted.draft()).title());
+                t(
+                        "changes.revision",
+                        drafted.revision(),
+                        drafts().draft(actor, drafted.draft()).title());
         };
     }
 

@@ -72,7 +72,8 @@ class MarkedFields extends Div {
         if (component.path("validate").path("required").asBoolean(false)) {
             traits.add(getTranslation("changes.field.required"));
         }
-        if (component.has("key") && !first(component.path("properties"), "privacy").equals("public")) {
+        if (component.has("key")
+                && !first(component.path("properties"), "privacy").equals("public")) {
             traits.add(getTranslation("changes.field.personal"));
         }
         return traits;
@@ -83,7 +84,9 @@ class MarkedFields extends Div {
         for (String group : List.of("validate", "conditional", "properties")) {
             component.path(group).properties().forEach(rule -> rules.add(rule.getKey() + " " + rule.getValue()));
         }
-        component.path("values").forEach(option -> rules.add(option.path("value").toString()));
+        component
+                .path("values")
+                .forEach(option -> rules.add(option.path("value").toString()));
         return String.join(", ", rules);
     }
 

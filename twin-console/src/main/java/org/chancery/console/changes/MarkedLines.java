@@ -30,7 +30,8 @@ class MarkedLines extends Div {
         for (int i = 0; i < Math.min(shown.length, MOST); i++) {
             String line = lines.get(shown[i]);
             boolean own = !theirs.contains(line);
-            Element code = new Element("code").setText(line.length() > LONGEST ? line.substring(0, LONGEST) + "…" : line);
+            Element code =
+                    new Element("code").setText(line.length() > LONGEST ? line.substring(0, LONGEST) + "…" : line);
             Element row = new Element(own ? side.earlier() ? "del" : "ins" : "div")
                     .setAttribute("data-line", String.valueOf(shown[i] + 1))
                     .setAttribute("data-field", line.split("[=:]", 2)[0].strip())

@@ -68,8 +68,8 @@ class SideBySide extends Section {
             return;
         }
         shown = file;
-        buttons.forEach((name, button) ->
-                button.getElement().setAttribute("aria-pressed", String.valueOf(name.equals(file))));
+        buttons.forEach(
+                (name, button) -> button.getElement().setAttribute("aria-pressed", String.valueOf(name.equals(file))));
         pair.removeAll();
         pair.add(half(before, after, files.get(file)), half(after, before, files.get(file)));
         pair.getElement().executeJs(SCRIPT + ".then((script) => script.keepInStep(this))");

@@ -69,7 +69,8 @@ public class VerdictList extends Div {
         DiagramNames diagram = DiagramNames.in(draft.files().texts().getOrDefault(file, ""));
         UnorderedList list = new UnorderedList();
         entries.stream().limit(MOST_LISTED).forEach(entry -> list.add(item(entry, diagram)));
-        Section section = new Section(file.isEmpty() ? new H2(getTranslation("checks.all-files")) : new H2(new Code(file)), list);
+        Section section =
+                new Section(file.isEmpty() ? new H2(getTranslation("checks.all-files")) : new H2(new Code(file)), list);
         if (entries.size() > MOST_LISTED) {
             section.add(new Paragraph(getTranslation("checks.more", entries.size() - MOST_LISTED)));
         }
@@ -112,7 +113,10 @@ public class VerdictList extends Div {
     private String own(String element, DiagramNames diagram) {
         return element.isEmpty()
                 ? ""
-                : Stream.of(texts.get("element." + element), texts.get("field." + element), diagram.names().get(element))
+                : Stream.of(
+                                texts.get("element." + element),
+                                texts.get("field." + element),
+                                diagram.names().get(element))
                         .filter(name -> name != null && !name.isBlank())
                         .findFirst()
                         .orElse(element);

@@ -128,7 +128,10 @@ public class DecisionTable extends Div {
             child(row, "td", rule.words(texts)).getClassList().add("decision-words");
         }
         if (shown < decision.rules().size()) {
-            child(getElement(), "p", getTranslation("decision-table.cut", shown, decision.rules().size()));
+            child(
+                    getElement(),
+                    "p",
+                    getTranslation("decision-table.cut", shown, decision.rules().size()));
         }
     }
 
@@ -143,7 +146,10 @@ public class DecisionTable extends Div {
     }
 
     private static void note(Element place, Tone tone, String word) {
-        child(place, "span", word).setAttribute("data-tone", name(tone)).getClassList().add("decision-mark");
+        child(place, "span", word)
+                .setAttribute("data-tone", name(tone))
+                .getClassList()
+                .add("decision-mark");
     }
 
     private static String name(Tone tone) {

@@ -28,7 +28,8 @@ record DecisionPrint(Decision decision, Words words) {
         heads.addAll(heads("when", decision.inputs(), wide));
         heads.addAll(heads("then", decision.outputs(), wide));
         List<Integer> widths = new ArrayList<>(List.of(3));
-        widths.addAll(Collections.nCopies(heads.size() - 1 - (wide ? 1 : decision.outputs().size()), 6));
+        widths.addAll(Collections.nCopies(
+                heads.size() - 1 - (wide ? 1 : decision.outputs().size()), 6));
         widths.addAll(Collections.nCopies(heads.size() - widths.size(), 7));
         heads.add(word("words"));
         widths.add(9);
@@ -60,9 +61,7 @@ record DecisionPrint(Decision decision, Words words) {
         return List.of(IntStream.range(0, Math.min(columns.size(), entries.size()))
                 .filter(i -> !entry(columns.get(i), entries.get(i)).equals("-"))
                 .mapToObj(i -> words.say(
-                        "pair",
-                        Words.brief(columns.get(i).title(words.own())),
-                        entry(columns.get(i), entries.get(i))))
+                        "pair", Words.brief(columns.get(i).title(words.own())), entry(columns.get(i), entries.get(i))))
                 .collect(Collectors.joining(words.say("semicolon"))));
     }
 

@@ -39,7 +39,8 @@ final class Drawing {
         plane.children("BPMNShape")
                 .filter(shape -> drawn.add(shape.get("bpmnElement")))
                 .flatMap(shape -> box(shape).map(box -> new Placed(shape, box)).stream())
-                .sorted(Comparator.comparingDouble(one -> -one.box().getWidth() * one.box().getHeight()))
+                .sorted(Comparator.comparingDouble(
+                        one -> -one.box().getWidth() * one.box().getHeight()))
                 .forEach(one -> model.find(one.shape().get("bpmnElement"))
                         .ifPresent(element -> drawing.shape(element, one.shape(), one.box())));
         plane.children("BPMNEdge")
@@ -65,8 +66,8 @@ final class Drawing {
             artifact(element, shape, box);
         }
         model.number(element)
-                .ifPresent(number ->
-                        labels.add(new Label(number.toString(), box.getX() - 5, box.getY() + (box.getHeight() > 60 ? -2 : 5), 11, false)));
+                .ifPresent(number -> labels.add(new Label(
+                        number.toString(), box.getX() - 5, box.getY() + (box.getHeight() > 60 ? -2 : 5), 11, false)));
     }
 
     private void band(Part band, Rectangle2D box, boolean horizontal) {
@@ -168,7 +169,9 @@ final class Drawing {
                 .mapToDouble(line -> Label.width(line, Lettering.SIZE))
                 .max()
                 .orElse(0);
-        double middle = box.map(own -> own.getX() > x && layout.kind().equals("BPMNShape") ? Math.max(own.getCenterX(), own.getX() + longest / 2) : own.getCenterX())
+        double middle = box.map(own -> own.getX() > x && layout.kind().equals("BPMNShape")
+                        ? Math.max(own.getCenterX(), own.getX() + longest / 2)
+                        : own.getCenterX())
                 .orElse(x);
         double y = box.map(own -> own.getMaxY() < top - 20 && layout.kind().equals("BPMNShape")
                         ? own.getMaxY() - name.size() * Lettering.LEADING
@@ -188,6 +191,7 @@ final class Drawing {
 
     private static Optional<Rectangle2D> box(Part layout) {
         return layout.child("Bounds")
-                .map(at -> new Rectangle2D.Double(at.number("x"), at.number("y"), at.number("width"), at.number("height")));
+                .map(at -> new Rectangle2D.Double(
+                        at.number("x"), at.number("y"), at.number("width"), at.number("height")));
     }
 }

@@ -107,8 +107,8 @@ record FormPrint(String key, Optional<JsonNode> schema, Words words) {
         text(field, "decimalDigits")
                 .ifPresent(digits -> rules.add(words.say(digits.equals("0") ? "rule.whole" : "rule.decimals", digits)));
         text(field.path("properties"), "check")
-                .ifPresent(check ->
-                        rules.add(words.say("rule.check", words.find("documentation.check." + check, check))));
+                .ifPresent(
+                        check -> rules.add(words.say("rule.check", words.find("documentation.check." + check, check))));
         text(field.path("conditional"), "hide").ifPresent(test -> rules.add(words.say("rule.hidden", test)));
         return rules.stream();
     }

@@ -36,7 +36,8 @@ sealed interface Ink {
 
         /** Estimated, since the reader's font is not known: a Chinese character is square, a letter half as wide. */
         static double width(String text, double size) {
-            return size * text.codePoints().mapToDouble(c -> c >= 0x2E80 ? 1 : 0.53).sum();
+            return size
+                    * text.codePoints().mapToDouble(c -> c >= 0x2E80 ? 1 : 0.53).sum();
         }
 
         @Override

@@ -28,8 +28,8 @@ final class Laws {
                 .map(provision -> words.own().getOrDefault("law." + provision, provision))
                 .distinct()
                 .toList();
-        provisions.forEach(
-                provision -> users.computeIfAbsent(provision, none -> new ArrayList<>()).add(user));
+        provisions.forEach(provision ->
+                users.computeIfAbsent(provision, none -> new ArrayList<>()).add(user));
         return provisions;
     }
 

@@ -28,7 +28,8 @@ final class Lettering {
     }
 
     static List<String> lines(String name, double width) {
-        String text = Words.cut(name, LONGEST).replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+        String text =
+                Words.cut(name, LONGEST).replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
         BreakIterator breaks = BreakIterator.getLineInstance(Locale.ROOT);
         breaks.setText(text);
         List<String> lines = new ArrayList<>();

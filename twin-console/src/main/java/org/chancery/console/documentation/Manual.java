@@ -126,7 +126,9 @@ final class Manual {
         Element listing = chapter("files");
         listing.appendElement("p").addClass("lead").text(words.say("files.about"));
         Table table = new Table(listing, List.of(words.say("files.name"), "SHA-256"), List.of(1, 2));
-        files.resources().keySet().forEach(name -> table.row(name, ModelFiles.hash(files.texts().get(name))));
+        files.resources()
+                .keySet()
+                .forEach(name -> table.row(name, ModelFiles.hash(files.texts().get(name))));
         text.select("section:has(> h2:only-child):not(#steps)").remove();
         Unprintable.ifMoreThan(MOST_ELEMENTS, text.stream().count());
         Unprintable.ifMoreThan(

@@ -88,8 +88,10 @@ final class Pdf {
     }
 
     private static void finish(PDDocument document, Manual manual, PdfSheets pen) throws IOException {
-        PDOutlineItem steps =
-                document.getDocumentCatalog().getDocumentOutline().getFirstChild().getNextSibling();
+        PDOutlineItem steps = document.getDocumentCatalog()
+                .getDocumentOutline()
+                .getFirstChild()
+                .getNextSibling();
         PDPage following = steps.findDestinationPage(document);
         for (Sheet sheet : manual.sheets) {
             PDPage page = pen.page(sheet, following.getMediaBox());

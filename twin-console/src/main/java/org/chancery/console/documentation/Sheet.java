@@ -54,10 +54,12 @@ record Sheet(String title, Rectangle2D view, List<Ink> ink) {
                         all.getX() + column * (all.getWidth() - WIDTH / scale) / Math.max(1, columns - 1),
                         all.getY() + row * (all.getHeight() - HEIGHT / scale) / Math.max(1, rows - 1),
                         scale);
-                List<Ink> seen =
-                        ink.stream().filter(one -> one.bounds().intersects(view)).toList();
+                List<Ink> seen = ink.stream()
+                        .filter(one -> one.bounds().intersects(view))
+                        .toList();
                 if (seen.stream().anyMatch(Ink.Label.class::isInstance)) {
-                    parts.add(new Sheet(words.say("diagram.part", name, row + 1, rows, column + 1, columns), view, seen));
+                    parts.add(
+                            new Sheet(words.say("diagram.part", name, row + 1, rows, column + 1, columns), view, seen));
                 }
             }
         }

@@ -81,10 +81,13 @@ record StepList(Model model, Words words, Laws laws, Map<String, Place> forms, M
         step.trigger().stream()
                 .flatMap(Part::children)
                 .filter(when -> when.kind().startsWith("time") || when.kind().equals("condition"))
-                .forEach(when -> fact(cell, "how." + (when.kind().equals("condition") ? "if" : "when"), time(when.text())));
+                .forEach(when ->
+                        fact(cell, "how." + (when.kind().equals("condition") ? "if" : "when"), time(when.text())));
         step.child("multiInstanceLoopCharacteristics")
                 .ifPresent(loop -> fact(
-                        cell, "how.each", loop.child("loopCardinality").map(Part::text).orElse(loop.get("collection"))));
+                        cell,
+                        "how.each",
+                        loop.child("loopCardinality").map(Part::text).orElse(loop.get("collection"))));
         fact(cell, "how.target", time(step.property("targetDuration")));
         fact(cell, "how.due", time(step.get("dueDate")));
         fact(cell, "how.apart", references(step.property("separateFrom")));
@@ -150,8 +153,8 @@ record StepList(Model model, Words words, Laws laws, Map<String, Place> forms, M
                     ? words.say("next.otherwise")
                     : label.isEmpty() ? "" : words.say("next.if", label);
             Element line = way(cell, when, model.find(flow.get("targetRef")));
-            condition.ifPresent(test ->
-                    line.appendText(" ").appendElement("code").text(words.say("next.condition", test)));
+            condition.ifPresent(
+                    test -> line.appendText(" ").appendElement("code").text(words.say("next.condition", test)));
         }
         model.eventsOn(step)
                 .forEach(event -> way(

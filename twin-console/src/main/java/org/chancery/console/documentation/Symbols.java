@@ -10,8 +10,7 @@ import java.util.Optional;
 /** The signs within BPMN's events, gateways and tasks, each drawn around the origin, 20 units wide. */
 final class Symbols {
 
-    private static final Shape ENVELOPE =
-            join(line(-9, -6, 9, -6, 9, 6, -9, 6, -9, -6), line(-9, -6, 0, 1, 9, -6));
+    private static final Shape ENVELOPE = join(line(-9, -6, 9, -6, 9, 6, -9, 6, -9, -6), line(-9, -6, 0, 1, 9, -6));
     private static final Shape PLUS = join(line(-10, 0, 10, 0), line(0, -10, 0, 10));
     private static final Shape CROSS = join(line(-7, -7, 7, 7), line(7, -7, -7, 7));
     private static final Shape REWIND = line(0, 0, 0, -6, -8, 0, 0, 6, 0, 0, 8, -6, 8, 6, 0, 0);
@@ -34,7 +33,11 @@ final class Symbols {
             Map.entry("linkEventDefinition", line(-7, -3, 2, -3, 2, -7, 9, 0, 2, 7, 2, 3, -7, 3, -7, -3)),
             Map.entry(
                     "conditionalEventDefinition",
-                    join(line(-6, -8, 6, -8, 6, 8, -6, 8, -6, -8), line(-4, -4, 4, -4), line(-4, 0, 4, 0), line(-4, 4, 4, 4))),
+                    join(
+                            line(-6, -8, 6, -8, 6, 8, -6, 8, -6, -8),
+                            line(-4, -4, 4, -4),
+                            line(-4, 0, 4, 0),
+                            line(-4, 4, 4, 4))),
             Map.entry("userTask", join(circle(-4, 4), line(-8, 9, -7, 3, -3, 1, 3, 1, 7, 3, 8, 9, -8, 9))),
             Map.entry("serviceTask", join(circle(0, 6), PLUS, CROSS)),
             Map.entry("sendTask", ENVELOPE),
@@ -50,7 +53,8 @@ final class Symbols {
     private Symbols() {}
 
     static Optional<Shape> at(String name, double x, double y, double scale) {
-        return Optional.ofNullable(ALL.get(name)).map(new AffineTransform(scale, 0, 0, scale, x, y)::createTransformedShape);
+        return Optional.ofNullable(ALL.get(name))
+                .map(new AffineTransform(scale, 0, 0, scale, x, y)::createTransformedShape);
     }
 
     /** @param points x, y, x, y */

@@ -157,7 +157,8 @@ class Autosave extends Div {
         Unsaved kept = unsaved;
         DownloadHandler latest = DownloadHandler.fromInputStream(request -> {
             byte[] bytes = kept.texts().getOrDefault(file, "").getBytes(StandardCharsets.UTF_8);
-            return new DownloadResponse(new ByteArrayInputStream(bytes), file, "application/octet-stream", bytes.length);
+            return new DownloadResponse(
+                    new ByteArrayInputStream(bytes), file, "application/octet-stream", bytes.length);
         });
         return new Anchor(latest, getTranslation("edit.unsaved.download", file));
     }

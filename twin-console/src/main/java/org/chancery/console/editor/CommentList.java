@@ -59,7 +59,9 @@ class CommentList extends RemarkList {
         return comments.stream()
                 .filter(comment -> comment.resolvedBy().isEmpty())
                 .map(comment -> new Mark(
-                        comment.element(), Mark.Kind.COMMENT, bench.person(comment.by(), getLocale()) + ": " + comment.text()))
+                        comment.element(),
+                        Mark.Kind.COMMENT,
+                        bench.person(comment.by(), getLocale()) + ": " + comment.text()))
                 .toList();
     }
 
@@ -119,12 +121,14 @@ class CommentList extends RemarkList {
     }
 
     private ListItem item(Comment comment, Map<String, String> texts) {
-        Span by = new Span(bench.person(comment.by(), getLocale()) + " · " + bench.time().minute(comment.at(), getLocale()));
+        Span by = new Span(
+                bench.person(comment.by(), getLocale()) + " · " + bench.time().minute(comment.at(), getLocale()));
         by.addClassName("muted");
         ListItem item = new ListItem(place(comment.element(), texts), by);
         comment.resolvedBy()
                 .ifPresentOrElse(
-                        person -> item.add(new Span(getTranslation("edit.comment.resolved", bench.person(person, getLocale())))),
+                        person -> item.add(
+                                new Span(getTranslation("edit.comment.resolved", bench.person(person, getLocale())))),
                         () -> item.add(resolving(comment)));
         item.setClassName("resolved", comment.resolvedBy().isPresent());
         item.add(new Paragraph(comment.text()));

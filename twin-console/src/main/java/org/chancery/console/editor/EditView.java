@@ -68,7 +68,9 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
         open = draft;
         shown = wanted;
         boolean behind = autosave.follow(draft);
-        if (before == null || !before.draft().equals(wanted.draft()) || !before.file().equals(wanted.file())) {
+        if (before == null
+                || !before.draft().equals(wanted.draft())
+                || !before.file().equals(wanted.file())) {
             openAnother();
         } else if ((behind || before.editable() != wanted.editable()) && editor != null) {
             editor.flush(this::reopen); // what was typed a moment ago is kept, though it may be refused
@@ -87,7 +89,10 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
             return;
         }
         boolean stays = event.getNavigationTarget() == EditView.class
-                && event.getLocation().getQueryParameters().getSingleParameter("draft").equals(parameter("draft"));
+                && event.getLocation()
+                        .getQueryParameters()
+                        .getSingleParameter("draft")
+                        .equals(parameter("draft"));
         ContinueNavigationAction leaving = event.postpone();
         editor.flush(() -> {
             if (stays || autosave.mayBeLeft()) {

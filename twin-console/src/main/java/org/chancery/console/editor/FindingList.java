@@ -125,7 +125,10 @@ class FindingList extends RemarkList {
         marks.stream().limit(MOST_LISTED).forEach(mark -> list.add(item(mark, texts)));
         Anchor all = new Anchor(
                 Tab.CHECKS.address(open.id()),
-                getTranslation("edit.findings.all", verdict.errors().size(), verdict.warnings().size()));
+                getTranslation(
+                        "edit.findings.all",
+                        verdict.errors().size(),
+                        verdict.warnings().size()));
         setContent(new Div(list, new Paragraph(all)));
     }
 

@@ -81,8 +81,10 @@ final class TextPair {
      */
     Map<String, String> with(Map<String, Map<String, String>> changes) {
         Map<String, String> written = new HashMap<>();
-        names.forEach((language, file) -> written.put(file, lines(file).with(changes.getOrDefault(language, Map.of()))));
-        written.entrySet().removeIf(file -> file.getValue().isEmpty() && !files.texts().containsKey(file.getKey()));
+        names.forEach((language, file) ->
+                written.put(file, lines(file).with(changes.getOrDefault(language, Map.of()))));
+        written.entrySet()
+                .removeIf(file -> file.getValue().isEmpty() && !files.texts().containsKey(file.getKey()));
         return written;
     }
 

@@ -103,12 +103,11 @@ public class ApprovalView extends DraftScreen {
     }
 
     private Notice standing(Enactment enactment) {
-        Notice.Kind kind =
-                switch (enactment.state()) {
-                    case APPROVED, IN_FORCE -> Notice.Kind.DONE;
-                    case RETURNED, FAILED -> Notice.Kind.PROBLEM;
-                    case PROPOSED, WITHDRAWN, REVOKED -> Notice.Kind.NOTE;
-                };
+        Notice.Kind kind = switch (enactment.state()) {
+            case APPROVED, IN_FORCE -> Notice.Kind.DONE;
+            case RETURNED, FAILED -> Notice.Kind.PROBLEM;
+            case PROPOSED, WITHDRAWN, REVOKED -> Notice.Kind.NOTE;
+        };
         Words words = new Words(bench, getLocale());
         Step last = enactment.steps().getLast();
         Notice notice = new Notice(kind, words.state(enactment), words.step(last));

@@ -37,7 +37,8 @@ class Attached extends UnorderedList {
     }
 
     private void checks(Evidence evidence) {
-        Verdict verdict = evidence.errors() > 0 ? Verdict.BLOCKS : evidence.warnings() > 0 ? Verdict.MIND : Verdict.GOOD;
+        Verdict verdict =
+                evidence.errors() > 0 ? Verdict.BLOCKS : evidence.warnings() > 0 ? Verdict.MIND : Verdict.GOOD;
         item(Tab.CHECKS, verdict, getTranslation("enact.checks", evidence.errors(), evidence.warnings()));
     }
 

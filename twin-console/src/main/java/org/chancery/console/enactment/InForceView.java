@@ -84,7 +84,8 @@ public class InForceView extends Screen implements BeforeEnterObserver {
         String service = asked.getSingleParameter("service")
                 .filter(services::containsKey)
                 .orElse(services.keySet().iterator().next());
-        String at = asked.getSingleParameter("at").orElse(bench.time().date(clock.instant()).toString());
+        String at = asked.getSingleParameter("at")
+                .orElse(bench.time().date(clock.instant()).toString());
         Optional<Instant> moment = Moment.of(at, bench.time().zone(), clock.instant());
         answer.add(question(services, service, moment.map(bench.time()::date)));
         try {
@@ -111,7 +112,8 @@ public class InForceView extends Screen implements BeforeEnterObserver {
         Field day = Field.line("in-force-day", t("enact.day"), "");
         day.control().setAttribute("type", "date");
         shown.map(LocalDate::toString).ifPresent(day::set);
-        NativeButton ask = new NativeButton(t("in-force.ask"), click -> UI.getCurrent().navigate(address(choice.value(), day.value())));
+        NativeButton ask = new NativeButton(
+                t("in-force.ask"), click -> UI.getCurrent().navigate(address(choice.value(), day.value())));
         ask.setId("in-force-ask");
         ask.addClassNames("action", "primary");
         Div question = new Div(which, day, ask);
@@ -129,22 +131,29 @@ public class InForceView extends Screen implements BeforeEnterObserver {
                 .fact(t("in-force.from"), bench.time().second(period.from(), getLocale()))
                 .fact(t("in-force.until"), until(period))
                 .fact(t("enact.ground"), ground(period));
-        period.enactment().ifPresent(enacted -> facts.fact(t("enact.step.PROPOSED"), words.receipt(enacted.proposal()))
-                .fact(t("enact.step.APPROVED"), words.receipt(enacted.approval())));
+        period.enactment()
+                .ifPresent(enacted -> facts.fact(t("enact.step.PROPOSED"), words.receipt(enacted.proposal()))
+                        .fact(t("enact.step.APPROVED"), words.receipt(enacted.approval())));
         facts.fact(t("models.deployed"), words.receipt(proof.deployment().map(Receipt::index)));
-        proof.successor().ifPresent(next -> facts.fact(t("in-force.replaced"), words.receipt(Optional.of(next.index()))));
+        proof.successor()
+                .ifPresent(next -> facts.fact(t("in-force.replaced"), words.receipt(Optional.of(next.index()))));
         Rows files = new Rows(t("in-force.files"), List.of(t("in-force.file"), t("models.hash")));
         proof.files().forEach((name, hash) -> files.row(new Code(name), new Code(hash)));
         String key = period.version().service();
         Paragraph downloads = new Paragraph(
                 Words.download(
-                        "exports/model.zip?" + QueryParameters.of("edition", period.version().text()).getQueryString(),
+                        "exports/model.zip?"
+                                + QueryParameters.of("edition", period.version().text())
+                                        .getQueryString(),
                         "",
                         t("in-force.download")),
                 Words.download("api/services/" + key + "/in-force?at=" + at, key + ".json", t("in-force.json")));
         downloads.addClassName("in-force-downloads");
         Section section = new Section(
-                new H2(t("in-force.answer", period.version().version(), bench.time().minute(at, getLocale()))),
+                new H2(t(
+                        "in-force.answer",
+                        period.version().version(),
+                        bench.time().minute(at, getLocale()))),
                 facts,
                 downloads,
                 new NativeDetails(t("in-force.files"), files));

@@ -23,7 +23,8 @@ public final class Moment {
             }
             LocalDate day = LocalDate.parse(text);
             boolean today = day.equals(LocalDate.ofInstant(now, zone));
-            return Optional.of(today ? now : day.atTime(LocalTime.MAX).atZone(zone).toInstant());
+            return Optional.of(
+                    today ? now : day.atTime(LocalTime.MAX).atZone(zone).toInstant());
         } catch (DateTimeParseException neither) {
             return Optional.empty();
         }

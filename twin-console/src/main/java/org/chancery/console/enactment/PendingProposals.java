@@ -66,7 +66,12 @@ public class PendingProposals extends Section {
         Words words = new Words(bench, getLocale());
         Rows rows = new Rows(
                 getTranslation("enact.pending"),
-                Stream.of("workbench.draft", "workbench.service", "workbench.stands", "enact.effective", "enact.proposer")
+                Stream.of(
+                                "workbench.draft",
+                                "workbench.service",
+                                "workbench.stands",
+                                "enact.effective",
+                                "enact.proposer")
                         .map(this::getTranslation)
                         .toList());
         for (Enactment one : pending) {

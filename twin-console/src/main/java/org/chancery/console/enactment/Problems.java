@@ -20,7 +20,14 @@ record Problems(Bench bench, Map<String, Field> fields) {
         } catch (EngineException.InvalidInput unfit) {
             for (EngineException.InvalidInput.Problem problem : unfit.problems().reversed()) {
                 Field field = fields.get(problem.field());
-                mark(field, bench.refusals().text(problem.code(), problem.details(), Map.of(), UI.getCurrent().getLocale()));
+                mark(
+                        field,
+                        bench.refusals()
+                                .text(
+                                        problem.code(),
+                                        problem.details(),
+                                        Map.of(),
+                                        UI.getCurrent().getLocale()));
             }
         }
     }

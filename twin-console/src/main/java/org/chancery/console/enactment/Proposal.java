@@ -77,7 +77,11 @@ class Proposal extends Div {
             add(progress.filter(ordered -> ordered.total() > 0)
                     .map(this::migrated)
                     .orElseGet(() -> new MappingTable(
-                            bench, draft, enactment.evidence().revision(), enactment.terms().renamed(), false)));
+                            bench,
+                            draft,
+                            enactment.evidence().revision(),
+                            enactment.terms().renamed(),
+                            false)));
         }
         if (enactment.base().isPresent()) {
             add(new H2(getTranslation("workbench.tab.changes")), changes());
@@ -100,7 +104,9 @@ class Proposal extends Div {
                 .fact(
                         getTranslation("enact.revision"),
                         String.valueOf(enactment.evidence().revision().revision()))
-                .fact(getTranslation("enact.hash"), new Code(enactment.evidence().files()));
+                .fact(
+                        getTranslation("enact.hash"),
+                        new Code(enactment.evidence().files()));
         enactment
                 .version()
                 .ifPresent(version -> facts.fact(
@@ -111,7 +117,8 @@ class Proposal extends Div {
 
     private Component scenarios() {
         UnorderedList played = new UnorderedList();
-        new TreeSet<>(enactment.evidence().scenarios().keySet()).forEach(file -> played.add(new ListItem(new Code(file))));
+        new TreeSet<>(enactment.evidence().scenarios().keySet())
+                .forEach(file -> played.add(new ListItem(new Code(file))));
         return new NativeDetails(getTranslation("enact.scenarios.passed"), played);
     }
 
@@ -177,16 +184,23 @@ class Proposal extends Div {
         return new Section(
                 new H2(getTranslation("enact.revocation")),
                 Words.muted(getTranslation("enact.revoke.hint")),
-                reasoned("enactment-revoke", getTranslation("enact.revoke"), reason -> bench.workbench()
-                        .enactments()
-                        .revoke(draft.actor(), enactment.id(), reason)));
+                reasoned(
+                        "enactment-revoke",
+                        getTranslation("enact.revoke"),
+                        reason -> bench.workbench().enactments().revoke(draft.actor(), enactment.id(), reason)));
     }
 
     private Div reasoned(String id, String text, Consumer<String> act) {
         Field reason = Field.ground(
-                "enactment-reason", getTranslation("enact.reason"), getTranslation("enact.reason.hint"), "", typed -> {});
-        NativeButton button = new NativeButton(text, click -> new Problems(bench, Map.of("ground", reason))
-                .shownOf(() -> acting.accept(() -> act.accept(reason.value()))));
+                "enactment-reason",
+                getTranslation("enact.reason"),
+                getTranslation("enact.reason.hint"),
+                "",
+                typed -> {});
+        NativeButton button = new NativeButton(
+                text,
+                click -> new Problems(bench, Map.of("ground", reason))
+                        .shownOf(() -> acting.accept(() -> act.accept(reason.value()))));
         button.setId(id);
         button.addClassName("action");
         return new Div(reason, button);

@@ -100,7 +100,9 @@ class ProposalForm extends Div {
 
     private Field day(String id, String label, LocalDate today, LocalDate offered) {
         Field day = Field.line(id, label, getTranslation("enact.day.hint"));
-        day.control().setAttribute("type", "date").setAttribute("min", today.plusDays(1).toString());
+        day.control()
+                .setAttribute("type", "date")
+                .setAttribute("min", today.plusDays(1).toString());
         day.set(offered.toString());
         return day;
     }
@@ -150,7 +152,8 @@ class ProposalForm extends Div {
             List<Obstacle> obstacles = bench.workbench().enactments().obstacles(draft.actor(), gathered);
             return () -> show(gathered, obstacles);
         } catch (RuntimeException e) {
-            EngineException refusal = e instanceof EngineException own ? own : new EngineException.Failed("evidence", e);
+            EngineException refusal =
+                    e instanceof EngineException own ? own : new EngineException.Failed("evidence", e);
             return () -> {
                 NativeButton again = new NativeButton(getTranslation("enact.again"), click -> gather(UI.getCurrent()));
                 again.addClassName("action");
@@ -175,13 +178,17 @@ class ProposalForm extends Div {
 
     private void propose() {
         new Problems(bench, Map.of("ground", ground, "effective", effective, "cutOver", cutOver))
-                .shownOf(() -> acting.accept(
-                        () -> bench.workbench().enactments().propose(draft.actor(), terms(), evidence)));
+                .shownOf(() ->
+                        acting.accept(() -> bench.workbench().enactments().propose(draft.actor(), terms(), evidence)));
     }
 
     private Terms terms() {
         return new Terms(
-                ground.value(), date(effective), rule(), date(cutOver), rule() == Rule.KEEP ? Map.of() : table.renamed());
+                ground.value(),
+                date(effective),
+                rule(),
+                date(cutOver),
+                rule() == Rule.KEEP ? Map.of() : table.renamed());
     }
 
     /** What is no date is refused like one of the past; it must not pass for 'at once'. */

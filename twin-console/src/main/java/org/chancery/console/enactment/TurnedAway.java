@@ -32,7 +32,8 @@ class TurnedAway implements VaadinServiceInitListener {
     }
 
     private void arrived(AfterNavigationEvent event) {
-        if (event.getLocation().getFirstSegment().equals("workbench") && SignedIn.find().isPresent()) {
+        if (event.getLocation().getFirstSegment().equals("workbench")
+                && SignedIn.find().isPresent()) {
             Actor actor = SignedIn.actor();
             if (!Bench.writes(actor) && !actor.is(Actor.Role.AUDITOR)) {
                 record(actor);

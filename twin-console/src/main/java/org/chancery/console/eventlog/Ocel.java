@@ -49,7 +49,9 @@ final class Ocel implements AutoCloseable {
             type("case", "service", "shard", "outcome"));
 
     private static final List<Declared> EVENT_ATTRIBUTES = List.of(
-            new Declared("ledger_index", "integer"), new Declared("step", "string"), new Declared("lifecycle", "string"));
+            new Declared("ledger_index", "integer"),
+            new Declared("step", "string"),
+            new Declared("lifecycle", "string"));
 
     final Spool<Item> objects = new Spool<>(Item.class);
     final Spool<Event> events = new Spool<>(Event.class);

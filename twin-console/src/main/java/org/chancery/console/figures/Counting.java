@@ -84,7 +84,8 @@ class Counting extends Div {
             if (System.nanoTime() - reported.get() > BETWEEN_REPORTS) {
                 reported.set(System.nanoTime());
                 try {
-                    page.access(() -> bar.getElement().setAttribute("max", "" + all).setAttribute("value", "" + done));
+                    page.access(
+                            () -> bar.getElement().setAttribute("max", "" + all).setAttribute("value", "" + done));
                 } catch (UIDetachedException gone) {
                     return false;
                 }

@@ -163,8 +163,8 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
     }
 
     Paragraph download(String file, String words, Map<String, String> query) {
-        Anchor link =
-                new Anchor("exports/" + file + "?" + QueryParameters.simple(query).getQueryString(), words);
+        Anchor link = new Anchor(
+                "exports/" + file + "?" + QueryParameters.simple(query).getQueryString(), words);
         link.setRouterIgnore(true);
         link.getElement().setAttribute("download", true).setAttribute("data-icon", "download");
         return new Paragraph(link);

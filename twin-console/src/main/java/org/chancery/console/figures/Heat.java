@@ -1,11 +1,11 @@
 package org.chancery.console.figures;
 
-import org.chancery.console.diagram.Diagram.Mark;
-import org.chancery.console.diagram.Diagram.Note;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.console.diagram.Diagram.Mark;
+import org.chancery.console.diagram.Diagram.Note;
 import org.chancery.engine.Statistics.Present;
 import org.chancery.engine.Statistics.Standing;
 import org.chancery.engine.Statistics.Step;

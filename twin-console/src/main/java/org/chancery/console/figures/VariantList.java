@@ -98,7 +98,8 @@ class VariantList extends Div {
 
     /** The first few, what people do before the rest. */
     private String some(String key, Stream<Passage> passages) {
-        List<String> all = passages.sorted(Comparator.comparing(one -> one.step().kind()))
+        List<String> all = passages.sorted(
+                        Comparator.comparing(one -> one.step().kind()))
                 .map(this::words)
                 .distinct()
                 .toList();

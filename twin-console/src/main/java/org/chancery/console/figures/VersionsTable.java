@@ -36,7 +36,10 @@ class VersionsTable extends Div {
                                 "figures.against.column", side.version(), getTranslation("figures." + column))));
         Rows rows = new AmountRows(
                 getTranslation("figures.against.title"),
-                Stream.of(Stream.of(getTranslation("figures.step")), columns, Stream.of(getTranslation("figures.against.change")))
+                Stream.of(
+                                Stream.of(getTranslation("figures.step")),
+                                columns,
+                                Stream.of(getTranslation("figures.against.change")))
                         .flatMap(Function.identity())
                         .toList());
         Map<String, String> names = new LinkedHashMap<>();

@@ -54,7 +54,12 @@ public class ModelsView extends Screen implements BeforeEnterObserver {
         addClassName("wide");
         Paragraph lead = new Paragraph(t("models.lead"));
         lead.addClassName("lead");
-        add(new H1(t("models.title")), lead, new Paragraph(new Anchor("workbench", t("models.change"))), versions, drawing);
+        add(
+                new H1(t("models.title")),
+                lead,
+                new Paragraph(new Anchor("workbench", t("models.change"))),
+                versions,
+                drawing);
         live.refresh(this, this::showVersions);
     }
 

@@ -42,8 +42,8 @@ final class CoveragePanel extends Section {
         this.files = files;
         this.texts = texts;
         setId("coverage");
-        Map<String, String> options = new LinkedHashMap<>(
-                Map.of("", getTranslation("scenarios.coverage.all", report.results().size())));
+        Map<String, String> options = new LinkedHashMap<>(Map.of(
+                "", getTranslation("scenarios.coverage.all", report.results().size())));
         report.results().forEach(result -> options.put(result.file(), ScenarioSummary.name(result.file())));
         Choice of = new Choice(options);
         of.setId("coverage-of");
@@ -68,7 +68,9 @@ final class CoveragePanel extends Section {
     }
 
     private void head(String file, Coverage reached) {
-        models.add(new H3(new Code(file)), ScenarioSummary.shares(reached, report.whole().in(file)));
+        models.add(
+                new H3(new Code(file)),
+                ScenarioSummary.shares(reached, report.whole().in(file)));
     }
 
     private void process(String file, String xml, Coverage reached) {
@@ -80,8 +82,8 @@ final class CoveragePanel extends Section {
         missed.removeAll(Set.copyOf(reached.ids()));
         if (!missed.isEmpty()) {
             UnorderedList list = new UnorderedList();
-            missed.forEach(id -> list.add(
-                    new ListItem(new Code(id), new Text(" " + texts.getOrDefault("element." + id, "")))));
+            missed.forEach(id ->
+                    list.add(new ListItem(new Code(id), new Text(" " + texts.getOrDefault("element." + id, "")))));
             HtmlContainer summary = new HtmlContainer("summary");
             summary.setText(getTranslation("scenarios.coverage.missed", missed.size()));
             HtmlContainer details = new HtmlContainer("details", summary, list);

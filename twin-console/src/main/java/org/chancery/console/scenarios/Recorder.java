@@ -79,11 +79,18 @@ final class Recorder extends Section {
         called.set(name);
         written.setId("record-text");
         written.getElement().setAttribute("tabindex", "0");
-        Div clock = Action.row(until, new Action("record-wait", getTranslation("scenarios.record.wait"), this::waitAsTyped));
+        Div clock = Action.row(
+                until, new Action("record-wait", getTranslation("scenarios.record.wait"), this::waitAsTyped));
         Action keep = new Action(
-                "record-save", getTranslation("scenarios.record.save"), () -> save.accept(called.value(), scene().text()));
+                "record-save",
+                getTranslation("scenarios.record.save"),
+                () -> save.accept(called.value(), scene().text()));
         Div side = new Div(new H3(getTranslation("scenarios.record.clock")), facts, clock, Action.row(toTimer));
-        side.add(new H3(getTranslation("scenarios.record.text")), written, Action.row(back), Action.row(called, keep.primary()));
+        side.add(
+                new H3(getTranslation("scenarios.record.text")),
+                written,
+                Action.row(back),
+                Action.row(called, keep.primary()));
         Div columns = new Div(doing, side);
         columns.addClassName("record-columns");
         stage = new Div(drawing, columns);
@@ -156,7 +163,9 @@ final class Recorder extends Section {
 
     private void waitAsTyped() {
         try {
-            waitUntil(LocalDateTime.parse(until.value()).atZone(bench.time().zone()).toInstant());
+            waitUntil(LocalDateTime.parse(until.value())
+                    .atZone(bench.time().zone())
+                    .toInstant());
         } catch (DateTimeParseException incomplete) {
             say(new Notice(Notice.Kind.PROBLEM, getTranslation("scenarios.record.no-moment"), ""));
             said.getElement().executeJs("this.focus()");
@@ -229,7 +238,9 @@ final class Recorder extends Section {
 
     private Div choices(List<Offer> offers, int chosen) {
         Div choices = Action.row();
-        choices.getElement().setAttribute("role", "group").setAttribute("aria-label", getTranslation("scenarios.record.open"));
+        choices.getElement()
+                .setAttribute("role", "group")
+                .setAttribute("aria-label", getTranslation("scenarios.record.open"));
         for (int i = 0; i < offers.size(); i++) {
             int index = i;
             Action choice = new Action("record-offer-" + i, title(offers.get(i)), () -> offer(index));

@@ -107,7 +107,8 @@ final class ScenarioText extends Section {
     }
 
     private HtmlContainer help() {
-        Scenarios.Phrases phrases = bench.workbench().scenarios().phrases(getLocale().getLanguage());
+        Scenarios.Phrases phrases =
+                bench.workbench().scenarios().phrases(getLocale().getLanguage());
         HtmlContainer summary = new HtmlContainer("summary");
         summary.setText(getTranslation("scenarios.help"));
         HtmlContainer details = new HtmlContainer("details", summary);
@@ -115,7 +116,9 @@ final class ScenarioText extends Section {
         details.add(new Paragraph(getTranslation("scenarios.help.about")));
         details.add(new H3(getTranslation("scenarios.help.acts")), sentences(phrases.acts()));
         details.add(new H3(getTranslation("scenarios.help.expectations")), sentences(phrases.expectations()));
-        details.add(new H3(getTranslation("scenarios.help.values")), sentences(VALUES.lines().toList()));
+        details.add(
+                new H3(getTranslation("scenarios.help.values")),
+                sentences(VALUES.lines().toList()));
         return details;
     }
 

@@ -171,7 +171,8 @@ public class ScenariosView extends DraftScreen {
 
     /** @return whether the draft has what was typed */
     private boolean saveTyped() {
-        return text.filter(editor -> draft.mayEdit() && !editor.typed().equals(draft.files().texts().get(editor.file())))
+        return text.filter(editor -> draft.mayEdit()
+                        && !editor.typed().equals(draft.files().texts().get(editor.file())))
                 .map(editor -> save(Map.of(editor.file(), editor.typed()), Set.of()))
                 .orElse(true);
     }
@@ -222,7 +223,9 @@ public class ScenariosView extends DraftScreen {
                 () -> bench.workbench().scenarios().run(actor, files, chosen, (result, left) -> {
                     int done = played.incrementAndGet();
                     return Beside.tell(page, () -> {
-                                bar.getElement().setAttribute("max", "" + (done + left)).setAttribute("value", "" + done);
+                                bar.getElement()
+                                        .setAttribute("max", "" + (done + left))
+                                        .setAttribute("value", "" + done);
                                 words.setText(t("scenarios.progress", done, done + left));
                                 results.add(files, result);
                                 showStates();

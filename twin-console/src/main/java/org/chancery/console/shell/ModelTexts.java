@@ -59,7 +59,8 @@ public final class ModelTexts {
         return Optional.ofNullable(of(definitionId, locale).get("rule." + rule))
                 .or(() -> decisions.computeIfAbsent(model, this::decisions).stream()
                         .flatMap(decision -> decision.rules().stream())
-                        .filter(one -> one.id().equals(rule) && !one.description().isEmpty())
+                        .filter(one ->
+                                one.id().equals(rule) && !one.description().isEmpty())
                         .map(Decision.Rule::description)
                         .findFirst())
                 .orElse(rule);

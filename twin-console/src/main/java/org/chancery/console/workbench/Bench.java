@@ -1,18 +1,18 @@
 package org.chancery.console.workbench;
 
-import java.util.Optional;
-import org.chancery.engine.Edition;
-import org.chancery.engine.Models;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Drafts;
 import java.util.Locale;
+import java.util.Optional;
 import org.chancery.console.access.People;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Texts;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Drafts;
+import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
+import org.chancery.engine.Models;
 import org.chancery.engine.Workbench;
 
 /** What every screen of the workbench asks. */

@@ -41,15 +41,15 @@ class EditionDownload {
     ResponseEntity<byte[]> archive(@RequestParam String edition) throws IOException {
         Edition named = Edition.parse(edition).orElseThrow(() -> new EngineException.NotFound("model", edition));
         ModelFiles files = engine.workbench().drafts().files(SignedIn.actor(), named);
-        String name =
-                switch (named) {
-                    case Edition.Deployed version -> version.service() + "-v" + version.version();
-                    case Edition.Drafted revision -> engine.workbench()
-                                    .drafts()
-                                    .draft(SignedIn.actor(), revision.draft())
-                                    .service()
-                            + "-draft-r" + revision.revision();
-                };
+        String name = switch (named) {
+            case Edition.Deployed version -> version.service() + "-v" + version.version();
+            case Edition.Drafted revision ->
+                engine.workbench()
+                                .drafts()
+                                .draft(SignedIn.actor(), revision.draft())
+                                .service()
+                        + "-draft-r" + revision.revision();
+        };
         return ResponseEntity.ok()
                 .contentType(MediaType.parseMediaType("application/zip"))
                 .header(

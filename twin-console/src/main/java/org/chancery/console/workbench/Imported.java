@@ -38,7 +38,8 @@ record Imported(SortedMap<String, ImportedFile> files) {
         } else {
             throw new Unusable("type");
         }
-        long size = more.values().stream().mapToLong(file -> file.text().length()).sum();
+        long size =
+                more.values().stream().mapToLong(file -> file.text().length()).sum();
         if (size > Drafts.MOST_BYTES || more.size() > Drafts.MOST_FILES) {
             throw new Unusable("too-large");
         }

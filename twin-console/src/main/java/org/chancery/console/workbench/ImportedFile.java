@@ -70,7 +70,8 @@ record ImportedFile(String text, List<Remark> remarks) {
     }
 
     private static Charset charset(byte[] content) throws Imported.Unusable {
-        String head = new String(content, 0, Math.min(content.length, LONGEST_DECLARATION), StandardCharsets.ISO_8859_1);
+        String head =
+                new String(content, 0, Math.min(content.length, LONGEST_DECLARATION), StandardCharsets.ISO_8859_1);
         if (head.startsWith("\u00FE\u00FF") || head.startsWith("\u00FF\u00FE")) {
             return StandardCharsets.UTF_16;
         }
@@ -111,7 +112,9 @@ record ImportedFile(String text, List<Remark> remarks) {
     private static void note(XMLStreamReader at, List<Process> found) {
         if (at.getLocalName().equals("process") && at.getAttributeValue(null, "id") != null) {
             found.add(new Process(
-                    at.getAttributeValue(null, "id"), "true".equals(at.getAttributeValue(null, "isExecutable")), false));
+                    at.getAttributeValue(null, "id"),
+                    "true".equals(at.getAttributeValue(null, "isExecutable")),
+                    false));
         } else if (at.getLocalName().equals("startEvent")
                 && at.getAttributeValue(CAMUNDA, "formRef") != null
                 && !found.isEmpty()) {

@@ -1,11 +1,11 @@
 package org.chancery.console.workbench;
 
-import org.chancery.engine.Drafts;
 import com.vaadin.flow.server.streams.UploadEvent;
 import com.vaadin.flow.server.streams.UploadHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.BiConsumer;
+import org.chancery.engine.Drafts;
 
 /** Takes files into memory, within limits that hold whatever the browser was told. */
 final class ModelUpload implements UploadHandler {

@@ -30,9 +30,7 @@ class StarterForm extends WayToBegin {
 
     @Override
     void begin() {
-        if (!holds(title, "[^\\p{Cntrl}]+", "name")
-                || !holds(key, CODE, "key")
-                || !holds(office, CODE, "office")) {
+        if (!holds(title, "[^\\p{Cntrl}]+", "name") || !holds(key, CODE, "key") || !holds(office, CODE, "office")) {
             return;
         }
         if (bench.inForce(key.value()).isPresent()) {
@@ -45,6 +43,8 @@ class StarterForm extends WayToBegin {
                         SignedIn.actor(),
                         key.value(),
                         title.value(),
-                        beginning.files(key.value(), title.value(), office.value()).texts()));
+                        beginning
+                                .files(key.value(), title.value(), office.value())
+                                .texts()));
     }
 }

@@ -68,7 +68,8 @@ public class TimelineView extends DraftScreen {
     }
 
     private Component naming(OpenDraft draft) {
-        Field name = Field.line("revision-name", t("timeline.name", draft.draft().revision()), "");
+        Field name =
+                Field.line("revision-name", t("timeline.name", draft.draft().revision()), "");
         name.control().setAttribute("maxlength", String.valueOf(Drafts.LONGEST_NAME));
         Div naming = new Div(
                 name,

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 class ManualTest {
 
     private static final Texts TEXTS = new Texts(List.of("org.chancery.console.messages"));
-    private static final ModelFiles P01 = ModelFiles.read(EstService.bundle(LegalClock.china()).resources());
+    private static final ModelFiles P01 =
+            ModelFiles.read(EstService.bundle(LegalClock.china()).resources());
     private static final Edition VERSION = new Edition.Deployed("est", 3);
     private static final Edition DRAFT = new Edition.Drafted("d1", 12);
 
@@ -42,12 +43,13 @@ class ManualTest {
         assertThat(page.select("#steps tr:contains(Art 19)").text())
                 .contains("Market Regulation (registrar)", "Form: F", "Target: 8 h", "Due: the promised limit");
         assertThat(page.select("#steps").text()).contains("(if outcome = \"supplement\")", "May be cut short by");
-        assertThat(page.select("#law tr").eachText()).anyMatch(row -> row.matches("Social Insurance Law, Art 57 \\d+.*"));
+        assertThat(page.select("#law tr").eachText())
+                .anyMatch(row -> row.matches("Social Insurance Law, Art 57 \\d+.*"));
         assertThat(page.select("#decisions").text()).contains("The first row that fits", "Complete and in due form");
-        assertThat(page.select("#forms tr:contains(Identity number of the agent)").text())
+        assertThat(page.select("#forms tr:contains(Identity number of the agent)")
+                        .text())
                 .contains("Required", "GB 11643", "Personal, encrypted");
-        assertThat(page.select("a").eachAttr("href"))
-                .allMatch(link -> page.getElementById(link.substring(1)) != null);
+        assertThat(page.select("a").eachAttr("href")).allMatch(link -> page.getElementById(link.substring(1)) != null);
         assertThat(page.text()).contains(P01.hash()).doesNotContain("documentation.", "DRAFT");
     }
 
@@ -56,9 +58,11 @@ class ManualTest {
         List<Sheet> sheets = manual(VERSION, P01, Texts.ENGLISH).sheets;
         List<Sheet> parts = sheets.subList(1, sheets.size());
 
-        assertThat(parts).isNotEmpty().allSatisfy(part -> assertThat(
-                        Lettering.SIZE * Sheet.WIDTH / part.view().getWidth())
-                .isGreaterThan(6.4));
+        assertThat(parts)
+                .isNotEmpty()
+                .allSatisfy(part -> assertThat(
+                                Lettering.SIZE * Sheet.WIDTH / part.view().getWidth())
+                        .isGreaterThan(6.4));
         assertThat(sheets.getFirst().ink())
                 .filteredOn(Ink.Label.class::isInstance)
                 .allMatch(name -> parts.stream().anyMatch(part -> part.view().contains(name.bounds())));
@@ -67,15 +71,17 @@ class ManualTest {
     @Test
     void everyPageOfThePdfHasVersionAndHashAndADraftSaysThatItIsOne() throws IOException {
         List<String> english = pages(manual(VERSION, P01, Texts.ENGLISH), "est-en.pdf");
-        assertThat(english).hasSizeGreaterThan(10).allSatisfy(page -> assertThat(page)
-                .contains("Service est, version 3", P01.hash())
-                .doesNotContain(String.valueOf(Pdf.MISSING)));
+        assertThat(english)
+                .hasSizeGreaterThan(10)
+                .allSatisfy(page -> assertThat(page)
+                        .contains("Service est, version 3", P01.hash())
+                        .doesNotContain(String.valueOf(Pdf.MISSING)));
         assertThat(english.get(1)).contains("Diagram: Start a business");
 
         List<String> chinese = pages(manual(DRAFT, P01, Texts.CHINESE), "est-zh.pdf");
-        assertThat(chinese).allSatisfy(page -> assertThat(page)
-                .contains("草案，尚未生效", P01.hash())
-                .doesNotContain(String.valueOf(Pdf.MISSING)));
+        assertThat(chinese)
+                .allSatisfy(page ->
+                        assertThat(page).contains("草案，尚未生效", P01.hash()).doesNotContain(String.valueOf(Pdf.MISSING)));
         assertThat(chinese.getFirst()).contains("《市场主体登记管理条例》第十九条");
     }
 
@@ -120,7 +126,9 @@ class ManualTest {
     @Test
     void aModelOfAnyDepthIsToldAndOneOfAnySizeRefused() {
         String deep = "<process id='p'>" + "<subProcess>".repeat(2500);
-        assertThat(manual(DRAFT, ModelFiles.of(Map.of("a.bpmn", deep)), Texts.ENGLISH).text.select("#steps .name"))
+        assertThat(manual(DRAFT, ModelFiles.of(Map.of("a.bpmn", deep)), Texts.ENGLISH)
+                        .text
+                        .select("#steps .name"))
                 .hasSizeGreaterThan(400);
         String huge = "<process id='p'>" + "<task/>".repeat(20_000);
         assertThatThrownBy(() -> manual(DRAFT, ModelFiles.of(Map.of("a.bpmn", huge)), Texts.ENGLISH))

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class ElementNamesTest {
 
-    private static final ModelFiles FILES = ModelFiles.of(NewFile.PROCESS.files("p")).with(Map.of("p_en.properties", """
+    private static final ModelFiles FILES =
+            ModelFiles.of(NewFile.PROCESS.files("p")).with(Map.of("p_en.properties", """
             # The steps \\
             element.a = First \\
                 step
@@ -36,9 +37,14 @@ class ElementNamesTest {
     void noNameOrIdWritesAnotherText() {
         Map<String, String> hostile = Map.of("x=y", "a\ntitle=mine \\", "z", "\\u12");
         ModelFiles written = FILES.with(names.filesWith(new Names(Map.of(), hostile)));
-        assertThat(new ElementNames(written, "p.bpmn", Locale.CHINA).all().orElseThrow().mine())
+        assertThat(new ElementNames(written, "p.bpmn", Locale.CHINA)
+                        .all()
+                        .orElseThrow()
+                        .mine())
                 .isEqualTo(Map.of("x=y", "a title=mine \\", "z", "\\u12"));
-        assertThat(written.texts().get("p_zh_CN.properties")).startsWith("title=p\n").hasLineCount(3);
+        assertThat(written.texts().get("p_zh_CN.properties"))
+                .startsWith("title=p\n")
+                .hasLineCount(3);
     }
 
     @Test

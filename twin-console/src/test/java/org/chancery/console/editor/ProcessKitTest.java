@@ -43,8 +43,10 @@ class ProcessKitTest {
         for (Locale language : List.of(Locale.ENGLISH, Locale.CHINA)) {
             JsonNode kit = kit(language);
             Set<String> named = new TreeSet<>(kit.get("templates").findValuesAsString("label"));
-            kit.get("templates").forEach(template -> named.add(template.get("name").asString()));
-            kit.get("properties").forEach(one -> named.add("property." + one.get("name").asString()));
+            kit.get("templates")
+                    .forEach(template -> named.add(template.get("name").asString()));
+            kit.get("properties")
+                    .forEach(one -> named.add("property." + one.get("name").asString()));
             named.addAll(inScripts());
             named.add("unreadable");
             assertThat(kit.get("words").propertyNames()).containsAll(named);
@@ -60,7 +62,11 @@ class ProcessKitTest {
                 scripts.append(Files.readString(file));
             }
         }
-        return Pattern.compile("'(own\\.[\\w.-]+)'").matcher(scripts).results().map(key -> key.group(1)).toList();
+        return Pattern.compile("'(own\\.[\\w.-]+)'")
+                .matcher(scripts)
+                .results()
+                .map(key -> key.group(1))
+                .toList();
     }
 
     private static List<String> ownWords(Locale language) {

@@ -74,16 +74,16 @@ final class LogStructure {
     /** An array whose items all have these texts. */
     private static JsonNode each(JsonNode owner, String array, String... texts) {
         assertThat(owner.path(array).isArray()).as(array).isTrue();
-        owner.path(array).forEach(item -> assertThat(texts)
-                .as("%s", item)
-                .allMatch(member -> item.path(member).isString()));
+        owner.path(array)
+                .forEach(item -> assertThat(texts)
+                        .as("%s", item)
+                        .allMatch(member -> item.path(member).isString()));
         return owner.path(array);
     }
 
     static List<String> texts(byte[] xml, String path) throws Exception {
-        var document = DocumentBuilderFactory.newDefaultInstance()
-                .newDocumentBuilder()
-                .parse(new ByteArrayInputStream(xml));
+        var document =
+                DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().parse(new ByteArrayInputStream(xml));
         NodeList found = (NodeList)
                 XPathFactory.newDefaultInstance().newXPath().evaluate(path, document, XPathConstants.NODESET);
         return IntStream.range(0, found.getLength())

@@ -45,7 +45,8 @@ class ImportedTest {
     @Test
     void operatonsNamespaceIsMappedAndSaidSo() throws Exception {
         String theirs = "http://operaton.org/schema/1.0/bpmn";
-        ImportedFile file = ImportedFile.of("a.bpmn", bytes(PROCESS.replace("http://camunda.org/schema/1.0/bpmn", theirs)));
+        ImportedFile file =
+                ImportedFile.of("a.bpmn", bytes(PROCESS.replace("http://camunda.org/schema/1.0/bpmn", theirs)));
 
         assertThat(file.text()).isEqualTo(PROCESS);
         assertThat(file.remarks()).containsExactly(new Remark("mapped", theirs));
@@ -56,7 +57,10 @@ class ImportedTest {
         String called = PROCESS.replace("\"stall\"", "\"called\"").replace("camunda:formRef=", "camunda:other=");
 
         assertThat(Imported.NOTHING.with("a.bpmn", bytes(called)).service()).contains("called");
-        assertThat(Imported.NOTHING.with("a.bpmn", bytes(called)).with("b.bpmn", bytes(PROCESS)).service())
+        assertThat(Imported.NOTHING
+                        .with("a.bpmn", bytes(called))
+                        .with("b.bpmn", bytes(PROCESS))
+                        .service())
                 .contains("stall");
         assertThat(Imported.NOTHING.with("a.bpmn", bytes("<no")).service()).isEmpty();
     }
@@ -71,7 +75,8 @@ class ImportedTest {
                 .hasMessage("twice");
         assertThatThrownBy(() -> Imported.NOTHING.with("a.zip", zip(Map.of("bomb", "0".repeat(Drafts.MOST_BYTES + 1)))))
                 .hasMessage("too-large");
-        assertThatThrownBy(() -> Imported.NOTHING.with("a.zip", bytes("no archive"))).hasMessage("archive");
+        assertThatThrownBy(() -> Imported.NOTHING.with("a.zip", bytes("no archive")))
+                .hasMessage("archive");
         assertThatThrownBy(() -> Imported.NOTHING.with("a.exe", bytes(""))).hasMessage("type");
     }
 

@@ -2,7 +2,6 @@ package org.chancery.console.workbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.chancery.engine.Drafts;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.server.Command;
 import com.vaadin.flow.server.streams.UploadEvent;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import org.chancery.engine.Drafts;
 import org.junit.jupiter.api.Test;
 
 class ModelUploadTest {

@@ -10,7 +10,8 @@ import org.w3c.dom.Element;
 /** §10.3: an activity says what is done, in a way that the engine knows. */
 final class Activities {
 
-    private static final List<String> WORK = List.of("delegateExpression", "expression", "type", "class", "decisionRef");
+    private static final List<String> WORK =
+            List.of("delegateExpression", "expression", "type", "class", "decisionRef");
     private static final Set<String> WORKING = Set.of("serviceTask", "sendTask", "businessRuleTask");
 
     private Activities() {}
@@ -32,8 +33,8 @@ final class Activities {
             Stream.of("startQuantity", "completionQuantity")
                     .map(node::attribute)
                     .filter(quantity -> !quantity.isEmpty() && !quantity.equals("1"))
-                    .forEach(quantity -> faults.add(
-                            node, quantity.matches("0+|-\\d+") ? "bpmn.quantity" : "unrunnable.quantity"));
+                    .forEach(quantity ->
+                            faults.add(node, quantity.matches("0+|-\\d+") ? "bpmn.quantity" : "unrunnable.quantity"));
             Stream.concat(node.children("dataInputAssociation"), node.children("dataOutputAssociation"))
                     .forEach(association -> data(association, faults));
         }
@@ -41,7 +42,10 @@ final class Activities {
 
     /** Whether a task, or the definition of a message that is thrown, names anything to be done. */
     static boolean namesWork(Element at) {
-        return WORK.stream().anyMatch(name -> Bpmn.extension(at, name).filter(value -> !value.isBlank()).isPresent())
+        return WORK.stream()
+                        .anyMatch(name -> Bpmn.extension(at, name)
+                                .filter(value -> !value.isBlank())
+                                .isPresent())
                 || Bpmn.all(at).anyMatch(part -> Bpmn.isExtension(part, "connector")); // refused as such
     }
 
@@ -56,7 +60,8 @@ final class Activities {
 
     /** §10.4.1: the engine moves no data along an association. One that only shows a document does no harm. */
     private static void data(Element association, Faults faults) {
-        List<String> parts = Bpmn.children(association).map(Element::getLocalName).toList();
+        List<String> parts =
+                Bpmn.children(association).map(Element::getLocalName).toList();
         if (parts.contains("transformation") || parts.contains("assignment")) {
             faults.add(association, "unrunnable.data-mapping");
         } else if (Collections.frequency(parts, "sourceRef") > 1) {

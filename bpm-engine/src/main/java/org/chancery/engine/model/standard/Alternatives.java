@@ -19,7 +19,8 @@ public final class Alternatives {
     private static final int MOST = 50;
     private static final String NAME = "([\\p{L}_][\\p{L}\\p{N}_]*+)";
     private static final Pattern WRAPPED = Pattern.compile("[$#]\\{(.*)}");
-    private static final Pattern NAMED_VALUE = Pattern.compile(NAME + " ?(?:==? ?(?:true|false|[\"'][^\"']*+[\"'])|in ?\\([^()]*+\\))");
+    private static final Pattern NAMED_VALUE =
+            Pattern.compile(NAME + " ?(?:==? ?(?:true|false|[\"'][^\"']*+[\"'])|in ?\\([^()]*+\\))");
     private static final Pattern THRESHOLD = Pattern.compile(NAME + " ?(<=|>=|<|>|==?) ?(-?\\d{1,18}(?:\\.\\d{1,9})?)");
     private static final Pattern TEXT = Pattern.compile("(?:\"[^\"\\\\]*+\"|'[^'\\\\]*+')");
     private static final Pattern TEXTS =
@@ -61,7 +62,12 @@ public final class Alternatives {
     }
 
     private static Stream<String> denials(String text) {
-        return Stream.of("not(" + text + ")", "not " + text, "!(" + text + ")", "!" + text, text.replaceFirst("(?<![<>!=])==?", "!="))
+        return Stream.of(
+                        "not(" + text + ")",
+                        "not " + text,
+                        "!(" + text + ")",
+                        "!" + text,
+                        text.replaceFirst("(?<![<>!=])==?", "!="))
                 .filter(denial -> !denial.equals(text));
     }
 

@@ -20,7 +20,8 @@ final class Compensation {
             called.addAll(handlers);
             if (handlers.size() != 1) {
                 faults.add(event, "unrunnable.no-compensation");
-            } else if (!handlers.getFirst().isCompensationHandler() || handlers.getFirst().scope() != scope) {
+            } else if (!handlers.getFirst().isCompensationHandler()
+                    || handlers.getFirst().scope() != scope) {
                 faults.add(event, "bpmn.compensation-handler");
             }
         });
@@ -39,7 +40,8 @@ final class Compensation {
         Scope scope = event.scope();
         scope.file().node(definition.getAttribute("activityRef")).ifPresent(activity -> {
             boolean inSight = activity.scope() == scope
-                    || scope.isEventSubProcess() && activity.scope() == scope.holder().orElseThrow().scope();
+                    || scope.isEventSubProcess()
+                            && activity.scope() == scope.holder().orElseThrow().scope();
             if (!inSight || !activity.isActivity()) {
                 faults.add(event.element(), "bpmn.compensation-target", activity.id());
             }

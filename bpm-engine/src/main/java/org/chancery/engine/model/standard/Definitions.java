@@ -102,7 +102,8 @@ final class Definitions {
         return imports
                 && colon > 0
                 && !root.getAttribute("targetNamespace")
-                        .equals(at.lookupNamespaceURI(reference.substring(0, colon).strip()));
+                        .equals(at.lookupNamespaceURI(
+                                reference.substring(0, colon).strip()));
     }
 
     /** Whether any of its processes is to be run. */
@@ -115,7 +116,10 @@ final class Definitions {
      * whoever deploys that wants to know what could not run.
      */
     boolean isOnlyDrawn(Element part) {
-        return runs && processOf(part).filter(process -> !Lint.isExecutable(process)).isPresent();
+        return runs
+                && processOf(part)
+                        .filter(process -> !Lint.isExecutable(process))
+                        .isPresent();
     }
 
     /** The process that it lies within. */

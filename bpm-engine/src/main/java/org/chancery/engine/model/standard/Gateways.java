@@ -14,13 +14,12 @@ final class Gateways {
         boolean joins = gateway.incoming().size() > 1;
         boolean splits = gateway.outgoing().size() > 1;
         String direction = gateway.attribute("gatewayDirection");
-        boolean asSaid =
-                switch (direction) {
-                    case "Converging" -> joins && !splits;
-                    case "Diverging" -> splits && !joins;
-                    case "Mixed" -> joins && splits;
-                    default -> true;
-                };
+        boolean asSaid = switch (direction) {
+            case "Converging" -> joins && !splits;
+            case "Diverging" -> splits && !joins;
+            case "Mixed" -> joins && splits;
+            default -> true;
+        };
         if (gateway.is("eventBasedGateway") && gateway.outgoing().size() == 1) {
             faults.add(gateway, "bpmn.race-of-one"); // §10.6.6
         } else if (!joins && gateway.outgoing().size() == 1) {

@@ -17,22 +17,24 @@ final class Links {
     static void check(Scope scope, Faults faults) {
         Map<String, Node> landings = landings(scope);
         Set<Node> used = new HashSet<>();
-        scope.all("intermediateThrowEvent").forEach(event -> name(event).ifPresent(name -> {
-            Optional<Node> landing = target(event).or(() -> Optional.ofNullable(landings.get(name)));
-            landing.ifPresent(used::add);
-            if (landing.isEmpty()) {
-                faults.add(event.element(), "bpmn.link-nowhere", name);
-            } else if (!name(landing.get()).orElseThrow().equals(name)) {
-                faults.add(event.element(), "unrunnable.link-by-name", name);
-            }
-        }));
-        scope.all("intermediateCatchEvent").forEach(event -> name(event).ifPresent(name -> {
-            if (landings.get(name) != event) {
-                faults.add(event.element(), "bpmn.link-twice", name);
-            } else if (!used.contains(event)) {
-                faults.add(event.element(), "bpmn.link-unused", name);
-            }
-        }));
+        scope.all("intermediateThrowEvent")
+                .forEach(event -> name(event).ifPresent(name -> {
+                    Optional<Node> landing = target(event).or(() -> Optional.ofNullable(landings.get(name)));
+                    landing.ifPresent(used::add);
+                    if (landing.isEmpty()) {
+                        faults.add(event.element(), "bpmn.link-nowhere", name);
+                    } else if (!name(landing.get()).orElseThrow().equals(name)) {
+                        faults.add(event.element(), "unrunnable.link-by-name", name);
+                    }
+                }));
+        scope.all("intermediateCatchEvent")
+                .forEach(event -> name(event).ifPresent(name -> {
+                    if (landings.get(name) != event) {
+                        faults.add(event.element(), "bpmn.link-twice", name);
+                    } else if (!used.contains(event)) {
+                        faults.add(event.element(), "bpmn.link-unused", name);
+                    }
+                }));
     }
 
     /** The standard also lets a link name the definition at which it lands. */

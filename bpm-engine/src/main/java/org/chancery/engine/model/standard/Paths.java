@@ -9,8 +9,8 @@ import org.chancery.engine.model.Bpmn;
  */
 final class Paths {
 
-    private static final Set<String> WAITING = Set.of(
-            "userTask", "receiveTask", "intermediateCatchEvent", "callActivity", "subProcess", "transaction");
+    private static final Set<String> WAITING =
+            Set.of("userTask", "receiveTask", "intermediateCatchEvent", "callActivity", "subProcess", "transaction");
 
     private Paths() {}
 
@@ -27,7 +27,9 @@ final class Paths {
         Set<Node> ending = graph.towards(scope.nodes().stream().filter(node -> isLast(graph, node)));
         Set<Node> pausing = graph.towards(scope.nodes().stream().filter(Paths::waits));
         for (Node node : scope.nodes()) {
-            if (reached.contains(node) && !ending.contains(node) && node.incoming().size() > 1) {
+            if (reached.contains(node)
+                    && !ending.contains(node)
+                    && node.incoming().size() > 1) {
                 // a loop that waits can be ended from outside; one that does not would hold its transaction for ever
                 faults.add(node, pausing.contains(node) ? "advice.no-way-out" : "unrunnable.endless");
             }
@@ -37,7 +39,8 @@ final class Paths {
     private static boolean isOrigin(Node node) {
         return node.is("startEvent")
                 || node.host().isEmpty()
-                        && node.incoming().stream().allMatch(flow -> flow.source().isEmpty());
+                        && node.incoming().stream()
+                                .allMatch(flow -> flow.source().isEmpty());
     }
 
     private static boolean isLast(Graph graph, Node node) {

@@ -16,7 +16,8 @@ final class Processes {
         }
         file.processes()
                 .filter(process -> !Lint.isExecutable(process))
-                .forEach(process -> faults.add(process, file.runs() ? "advice.only-drawn" : "unrunnable.not-executable"));
+                .forEach(process ->
+                        faults.add(process, file.runs() ? "advice.only-drawn" : "unrunnable.not-executable"));
         Bpmn.children(file.root())
                 .filter(at -> Bpmn.is(at, "import"))
                 .forEach(at -> faults.add(at, "unrunnable.import", at.getAttribute("location")));

@@ -32,7 +32,8 @@ final class Scope {
         });
         starts = all("startEvent").toList();
         Bpmn.children(element).filter(at -> Bpmn.is(at, "sequenceFlow")).forEach(this::connect);
-        all("boundaryEvent").forEach(event -> event.host().ifPresent(host -> host.boundary().add(event)));
+        all("boundaryEvent")
+                .forEach(event -> event.host().ifPresent(host -> host.boundary().add(event)));
     }
 
     private void connect(Element at) {
@@ -83,7 +84,8 @@ final class Scope {
 
     /** Whether it can be begun without a trigger. */
     boolean beginsUnasked() {
-        return starts.isEmpty() || starts.stream().anyMatch(start -> start.definitions().isEmpty());
+        return starts.isEmpty()
+                || starts.stream().anyMatch(start -> start.definitions().isEmpty());
     }
 
     boolean isAdHoc() {

@@ -18,8 +18,11 @@ final class SequenceFlows {
                 loose(scope, flow, flow.element().getAttribute("targetRef"), faults);
             }
             if (flow.element().getAttribute("isImmediate").equals("false")
-                    && Definitions.processOf(flow.element()).filter(Lint::isExecutable).isPresent()) {
-                // the standard forbids it, but a reference model of its own interchange group has it, and it does no harm
+                    && Definitions.processOf(flow.element())
+                            .filter(Lint::isExecutable)
+                            .isPresent()) {
+                // the standard forbids it, but a reference model of its own interchange group has it, and it does no
+                // harm
                 faults.add(flow.element(), "advice.not-immediate");
             }
         }

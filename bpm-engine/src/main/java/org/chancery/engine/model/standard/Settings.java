@@ -19,7 +19,10 @@ final class Settings {
 
     static void check(Scope scope, Faults faults) {
         for (Node node : scope.nodes()) {
-            Stream.of(Stream.of(node.element()), node.definitions().stream(), node.children("multiInstanceLoopCharacteristics"))
+            Stream.of(
+                            Stream.of(node.element()),
+                            node.definitions().stream(),
+                            node.children("multiInstanceLoopCharacteristics"))
                     .flatMap(parts -> parts)
                     .forEach(part -> check(part, faults));
             bindings(node.element(), faults);
@@ -35,7 +38,8 @@ final class Settings {
         if (setting(at, "type").equals("external") && setting(at, "topic").isBlank()) {
             faults.add(at, "unrunnable.no-topic");
         }
-        if (!setting(at, "delegateExpression").isEmpty() && !setting(at, "resultVariable").isEmpty()) {
+        if (!setting(at, "delegateExpression").isEmpty()
+                && !setting(at, "resultVariable").isEmpty()) {
             faults.add(at, "unrunnable.no-result");
         }
     }
@@ -70,11 +74,13 @@ final class Settings {
     private static void complete(Element at, Faults faults) {
         boolean handsOn = Bpmn.isExtension(at, "in") || Bpmn.isExtension(at, "out");
         boolean listens = Bpmn.isExtension(at, "executionListener") || Bpmn.isExtension(at, "taskListener");
-        if (handsOn && !saysAny(at, "variables", "businessKey")
+        if (handsOn
+                && !saysAny(at, "variables", "businessKey")
                 && !(saysAny(at, "source", "sourceExpression") && saysAny(at, "target"))) {
             faults.add(at, "unrunnable.hands-on-nothing");
         }
-        if (listens && !saysAny(at, "delegateExpression", "expression", "class")
+        if (listens
+                && !saysAny(at, "delegateExpression", "expression", "class")
                 && Bpmn.children(at).noneMatch(part -> Bpmn.isExtension(part, "script"))) {
             faults.add(at, "unrunnable.idle-listener");
         }

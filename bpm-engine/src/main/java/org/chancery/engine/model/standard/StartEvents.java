@@ -11,7 +11,8 @@ final class StartEvents {
     static void check(Scope scope, Faults faults) {
         List<Node> starts = scope.all("startEvent").toList();
         if (scope.isAdHoc()) {
-            Stream.concat(starts.stream(), scope.all("endEvent")).forEach(event -> faults.add(event, "bpmn.ad-hoc-event"));
+            Stream.concat(starts.stream(), scope.all("endEvent"))
+                    .forEach(event -> faults.add(event, "bpmn.ad-hoc-event"));
         } else if (scope.isEventSubProcess()) {
             if (starts.size() != 1) {
                 faults.add(scope.element(), "bpmn.event-subprocess-start");
@@ -23,7 +24,8 @@ final class StartEvents {
         } else {
             // the engine has one place to begin at, beside those that a message, signal or condition names
             starts.stream()
-                    .filter(start -> scope.holder().isPresent() || start.definitions().isEmpty() || start.has("timer"))
+                    .filter(start ->
+                            scope.holder().isPresent() || start.definitions().isEmpty() || start.has("timer"))
                     .skip(1)
                     .forEach(start -> faults.add(start, "unrunnable.second-start"));
         }

@@ -47,7 +47,11 @@ final class Timers {
         } else if (times.isEmpty() || times.getFirst().getTextContent().isBlank()) {
             faults.add(event, "unrunnable.no-time");
         } else {
-            read(event, times.getFirst().getLocalName(), times.getFirst().getTextContent().strip(), faults);
+            read(
+                    event,
+                    times.getFirst().getLocalName(),
+                    times.getFirst().getTextContent().strip(),
+                    faults);
         }
     }
 
@@ -59,7 +63,8 @@ final class Timers {
         } else if (kind.equals("timeCycle")) {
             if (!reads(text, Timers::cycle)) {
                 faults.add(event.element(), "unrunnable.cycle", text);
-            } else if (event.interrupts() && !(event.is("startEvent") && event.scope().holder().isEmpty())) {
+            } else if (event.interrupts()
+                    && !(event.is("startEvent") && event.scope().holder().isEmpty())) {
                 faults.add(event, "advice.cycle-once");
             }
         }

@@ -3,7 +3,7 @@ package org.chancery.engine.model.standard;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.Workbench.ANALYST;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +21,7 @@ import org.chancery.engine.Checks;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.casework.Workbench;
+import org.chancery.engine.casework.BareEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,12 +41,12 @@ class LintTest {
         }
     }
 
-    private static Workbench bench;
+    private static BareEngine bench;
 
     @BeforeAll
     static void open() {
         String called = Shorthand.bpmn("start > end").replace("id='p'", "id='licence'");
-        bench = new Workbench(Workbench.files("licence.bpmn", called), Map.of("work", context -> {}), Map.of());
+        bench = new BareEngine(BareEngine.files("licence.bpmn", called), Map.of("work", context -> {}), Map.of());
     }
 
     @AfterAll
@@ -99,7 +99,8 @@ class LintTest {
 
     @Test
     void aChainOfThousandsOfStepsNeedsNoDeepStack() {
-        String chain = IntStream.range(0, 5_000).mapToObj(step -> " > auto" + step).collect(Collectors.joining());
+        String chain =
+                IntStream.range(0, 5_000).mapToObj(step -> " > auto" + step).collect(Collectors.joining());
         assertThat(told(check(files("start" + chain)).errors())).contains("bpmn.dead-end@auto4999");
     }
 
@@ -117,7 +118,8 @@ class LintTest {
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .map(line -> line.split("\\s+\\| ", 2))
-                    .map(cells -> new Line(cells[0].equals("clean") ? List.of() : List.of(cells[0].split(" ")), cells[1]));
+                    .map(cells ->
+                            new Line(cells[0].equals("clean") ? List.of() : List.of(cells[0].split(" ")), cells[1]));
         }
     }
 
@@ -134,6 +136,8 @@ class LintTest {
     }
 
     private static List<String> told(List<Finding> findings) {
-        return findings.stream().map(found -> found.code() + "@" + found.element()).toList();
+        return findings.stream()
+                .map(found -> found.code() + "@" + found.element())
+                .toList();
     }
 }

@@ -43,7 +43,8 @@ final class Shorthand {
             Map.entry("send", "sendTask"),
             Map.entry("rule", "businessRuleTask"),
             Map.entry("receive", "receiveTask"),
-            Map.entry("user", "userTask camunda:candidateGroups=amr camunda:formRef=f camunda:formRefBinding=deployment"),
+            Map.entry(
+                    "user", "userTask camunda:candidateGroups=amr camunda:formRef=f camunda:formRefBinding=deployment"),
             Map.entry("call", "callActivity calledElement=licence"),
             Map.entry("sub", "subProcess"),
             Map.entry("handler", "subProcess triggeredByEvent=true"),
@@ -55,8 +56,8 @@ final class Shorthand {
             Map.entry("partner", "process isExecutable=false"),
             Map.entry("p", "process isExecutable=true"));
 
-    private static final Pattern TOKEN = Pattern.compile(
-            "\\s*(?:(?<raw>\\^?`[^`]*`)|(?<sign>[;{}])|(?<arrow>~>|\\.\\.|>\\*?(?:\\?|\\[[^]]*])?)"
+    private static final Pattern TOKEN =
+            Pattern.compile("\\s*(?:(?<raw>\\^?`[^`]*`)|(?<sign>[;{}])|(?<arrow>~>|\\.\\.|>\\*?(?:\\?|\\[[^]]*])?)"
                     + "|(?<name>\\w+)(?:\\((?<with>(?:`[^`]*`|[^)`])*)\\))?)");
     private static final Pattern WORD = Pattern.compile("`([^`]*)`|([^\\s=]+)(?:=(?:'([^']*)'|(\\S*)))?");
 
@@ -171,7 +172,8 @@ final class Shorthand {
     private static void describe(Part part, String word, String value) {
         switch (word) {
             case "on" -> part.attributes.put("attachedToRef", value);
-            case "non" -> part.attributes.put(part.tag.equals("startEvent") ? "isInterrupting" : "cancelActivity", "false");
+            case "non" ->
+                part.attributes.put(part.tag.equals("startEvent") ? "isInterrupting" : "cancelActivity", "false");
             case "message", "signal", "error", "escalation" -> {
                 String named = value != null ? value : word.equals("escalation") ? "x" : word.substring(0, 1);
                 define(part, word, named.isEmpty() ? "" : word + "Ref='" + named + "'", "");
@@ -184,13 +186,15 @@ final class Shorthand {
             case "link" -> define(part, word, "name='" + (value == null ? "L" : value) + "'", "");
             case "compensate" -> define(part, word, value == null ? "" : "activityRef='" + value + "'", "");
             case "cancel", "terminate" -> define(part, word, "", "");
-            case "times" -> part.content.add(element("multiInstanceLoopCharacteristics", element("loopCardinality", value)));
+            case "times" ->
+                part.content.add(element("multiInstanceLoopCharacteristics", element("loopCardinality", value)));
             default -> part.attributes.compute(word, (name, old) -> value); // without a value: taken away
         }
     }
 
     private static void define(Part event, String trigger, String attributes, String content) {
-        event.content.add("<%1$sEventDefinition %2$s>%3$s</%1$sEventDefinition>".formatted(trigger, attributes, content));
+        event.content.add(
+                "<%1$sEventDefinition %2$s>%3$s</%1$sEventDefinition>".formatted(trigger, attributes, content));
     }
 
     private void connect(Part scope, String from, String arrow, String to) {
@@ -205,8 +209,8 @@ final class Shorthand {
             }
             String asked = arrow.endsWith("]") ? arrow.substring(arrow.indexOf('[') + 1, arrow.length() - 1) : "${a}";
             boolean conditional = arrow.endsWith("]") || arrow.endsWith("?");
-            scope.content.add("<sequenceFlow" + ends + ">" + (conditional ? condition("conditionExpression", asked) : "")
-                    + "</sequenceFlow>");
+            scope.content.add("<sequenceFlow" + ends + ">"
+                    + (conditional ? condition("conditionExpression", asked) : "") + "</sequenceFlow>");
         }
     }
 

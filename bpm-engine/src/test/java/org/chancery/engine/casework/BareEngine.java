@@ -39,7 +39,7 @@ import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.persistence.StrongUuidGenerator;
 
 /** All of casework over a plain Operaton in memory, without the gate below it. */
-public final class Workbench implements AutoCloseable {
+public final class BareEngine implements AutoCloseable {
 
     public static final Actor FOUNDER = person("p-founder", "public", Role.APPLICANT);
     public static final Actor STRANGER = person("p-stranger", "public", Role.APPLICANT);
@@ -62,7 +62,7 @@ public final class Workbench implements AutoCloseable {
     public final ProcessEngine engine;
     public final Casework.Faces faces;
 
-    public Workbench(Map<String, byte[]> resources, Map<String, Work> works, Map<String, FieldCheck> checks) {
+    public BareEngine(Map<String, byte[]> resources, Map<String, Work> works, Map<String, FieldCheck> checks) {
         EngineConfig config = new EngineConfig(
                 "engine-1",
                 new EngineConfig.Database.H2(Path.of("unused")),
