@@ -50,6 +50,7 @@ final class Report {
     private Finding finding(String rule, String code, Map<String, Object> details) {
         Map<String, Object> all = new HashMap<>(details);
         all.put("decision", name);
+        all.put("decisionId", id);
         all.replaceAll((key, value) -> value instanceof String text ? shortened(text) : value);
         return new Finding(file, rule.isEmpty() ? id : rule, code, Map.copyOf(all));
     }

@@ -207,7 +207,7 @@ class TableCheckTest {
         return finding.element() + " " + finding.code()
                 + new TreeMap<>(finding.details())
                         .entrySet().stream()
-                                .filter(detail -> !detail.getKey().equals("decision"))
+                                .filter(detail -> !detail.getKey().startsWith("decision"))
                                 .map(detail -> " " + detail)
                                 .collect(Collectors.joining());
     }

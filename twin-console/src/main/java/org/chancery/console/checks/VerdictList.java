@@ -86,10 +86,7 @@ public class VerdictList extends Div {
             place.add(new Code(finding.element()));
         }
         place.addClassName("checks-place");
-        ListItem item = new ListItem(
-                kind,
-                place,
-                new Paragraph(bench.refusals().text(finding.code(), finding.details(), Map.of(), getLocale())));
+        ListItem item = new ListItem(kind, place, new Paragraph(bench.finding(finding, texts, getLocale())));
         item.getElement().setAttribute("data-kind", entry.kind()).setAttribute("data-code", finding.code());
         return item;
     }
@@ -116,6 +113,7 @@ public class VerdictList extends Div {
                 : Stream.of(
                                 texts.get("element." + element),
                                 texts.get("field." + element),
+                                texts.get("decision." + element),
                                 diagram.names().get(element))
                         .filter(name -> name != null && !name.isBlank())
                         .findFirst()

@@ -133,12 +133,10 @@ class FindingList extends RemarkList {
     }
 
     private List<Mark> marks(List<Finding> findings, Mark.Kind kind) {
+        Map<String, String> texts = open.texts(getLocale());
         return findings.stream()
                 .filter(finding -> finding.resource().equals(file))
-                .map(finding -> new Mark(
-                        finding.element(),
-                        kind,
-                        bench.refusals().text(finding.code(), finding.details(), Map.of(), getLocale())))
+                .map(finding -> new Mark(finding.element(), kind, bench.finding(finding, texts, getLocale())))
                 .toList();
     }
 

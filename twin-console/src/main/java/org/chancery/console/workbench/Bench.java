@@ -1,6 +1,8 @@
 package org.chancery.console.workbench;
 
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.access.People;
 import org.chancery.console.shell.LiveChanges;
@@ -12,6 +14,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Drafts;
 import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.Models;
 import org.chancery.engine.Workbench;
 
@@ -42,6 +45,14 @@ public record Bench(
         return draft.editor().equals(reader.personId())
                 ? texts.getTranslation("workbench.editor.you", locale)
                 : texts.getTranslation("workbench.editor", locale, person(draft.editor(), locale));
+    }
+
+    /** @param own the draft's texts, which may name a decision in this language */
+    public String finding(Finding finding, Map<String, String> own, Locale locale) {
+        Map<String, Object> details = new HashMap<>(finding.details());
+        Optional.ofNullable(own.get("decision." + details.get("decisionId")))
+                .ifPresent(name -> details.put("decision", name));
+        return refusals.text(finding.code(), details, Map.of(), locale);
     }
 
     public String person(String personId, Locale locale) {
