@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.chancery.console.shell.Addresses;
 import org.chancery.console.shell.Choice;
 import org.chancery.engine.Edition;
 
@@ -44,7 +45,7 @@ class EditionBar extends Div {
         NativeButton compare = new NativeButton(
                 getTranslation("changes.compare"),
                 click -> getUI().ifPresent(ui ->
-                        ui.navigate(address.apply(Edition.parse(was.value()), Editions.parse(is.value())))));
+                        Addresses.go(address.apply(Edition.parse(was.value()), Editions.parse(is.value())))));
         compare.setId("compare");
         compare.addClassName("action");
         add(compare, sharing(Editions.address(before, after)));

@@ -2,7 +2,6 @@ package org.chancery.console.editor;
 
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeLeaveEvent;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.chancery.console.shell.Addresses;
 import org.chancery.console.workbench.Bench;
 import org.chancery.console.workbench.DraftScreen;
 import org.chancery.console.workbench.OpenDraft;
@@ -161,7 +161,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
     private void go(String file) {
         flushed = true;
         try {
-            UI.getCurrent().navigate(Tab.EDIT.address(open.id(), "file", file));
+            Addresses.go(Tab.EDIT.address(open.id(), "file", file));
         } finally {
             flushed = false;
         }

@@ -1,7 +1,6 @@
 package org.chancery.console.enactment;
 
 import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.access.SignedIn;
+import org.chancery.console.shell.Addresses;
 import org.chancery.console.shell.Choice;
 import org.chancery.console.shell.Facts;
 import org.chancery.console.shell.Field;
@@ -112,8 +112,8 @@ public class InForceView extends Screen implements BeforeEnterObserver {
         Field day = Field.line("in-force-day", t("enact.day"), "");
         day.control().setAttribute("type", "date");
         shown.map(LocalDate::toString).ifPresent(day::set);
-        NativeButton ask = new NativeButton(
-                t("in-force.ask"), click -> UI.getCurrent().navigate(address(choice.value(), day.value())));
+        NativeButton ask =
+                new NativeButton(t("in-force.ask"), click -> Addresses.go(address(choice.value(), day.value())));
         ask.setId("in-force-ask");
         ask.addClassNames("action", "primary");
         Div question = new Div(which, day, ask);

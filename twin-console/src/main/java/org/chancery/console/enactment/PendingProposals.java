@@ -1,6 +1,5 @@
 package org.chancery.console.enactment;
 
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -10,6 +9,7 @@ import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.console.access.SignedIn;
+import org.chancery.console.shell.Addresses;
 import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.Rows;
 import org.chancery.console.workbench.Bench;
@@ -107,7 +107,7 @@ public class PendingProposals extends Section {
                             shipped.service(),
                             getTranslation("enact.shipped.draft"),
                             shipped.files().texts());
-            UI.getCurrent().navigate(Tab.CHANGES.address(draft));
+            Addresses.go(Tab.CHANGES.address(draft));
         } catch (EngineException refusal) {
             notice.add(bench.refusals().notice(refusal, getLocale()));
         }

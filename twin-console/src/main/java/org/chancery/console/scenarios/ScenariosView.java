@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.chancery.console.shell.Addresses;
 import org.chancery.console.shell.Field;
 import org.chancery.console.shell.Notice;
 import org.chancery.console.workbench.Bench;
@@ -188,7 +189,7 @@ public class ScenariosView extends DraftScreen {
     }
 
     private void go(String... parameters) {
-        UI.getCurrent().navigate(Tab.SCENARIOS.address(draft.id(), parameters));
+        Addresses.go(Tab.SCENARIOS.address(draft.id(), parameters));
     }
 
     private void runAll() {

@@ -1,7 +1,6 @@
 package org.chancery.console.workbench;
 
 import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.enactment.PendingProposals;
+import org.chancery.console.shell.Addresses;
 import org.chancery.console.shell.Rows;
 import org.chancery.console.shell.Screen;
 import org.chancery.engine.Actor;
@@ -72,7 +72,7 @@ public class WorkbenchView extends Screen {
     private void open(Supplier<String> beginning) {
         said.removeAll();
         try {
-            UI.getCurrent().navigate(Tab.EDIT.address(beginning.get()));
+            Addresses.go(Tab.EDIT.address(beginning.get()));
         } catch (EngineException refusal) {
             said.add(bench.refusals().notice(refusal, getLocale()));
         }
