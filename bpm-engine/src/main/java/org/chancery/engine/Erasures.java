@@ -134,16 +134,40 @@ public interface Erasures {
     /** @param until when it ends; empty if nobody knows yet */
     record Hold(HoldKind kind, String caseNumber, Optional<Instant> until) {}
 
+    /** How an erasure has gone so far, whatever it erases. */
+    sealed interface Course permits Erasure, Households.Erasure {
+
+        String id();
+
+        Ground ground();
+
+        State state();
+
+        /** Person id. */
+        String requestedBy();
+
+        Instant requestedAt();
+
+        /** Person id of who confirmed or declined; empty before. */
+        String decidedBy();
+
+        Optional<Instant> decidedAt();
+
+        Optional<Instant> erasedAt();
+
+        /** Voters of which no file holds the keys any more. */
+        List<String> purged();
+
+        /** Voters that had yet to destroy their copies, because they were away or slow. */
+        List<String> pending();
+    }
+
     /**
      * One erasure in one case.
      *
      * @param person whose erasure was requested, see {@link Person#id}
      * @param keys all that are erased with it; empty before it is confirmed
      * @param despite what it set aside
-     * @param requestedBy person id
-     * @param decidedBy person id of who confirmed or declined; empty before
-     * @param purged voters of which no file holds the keys any more
-     * @param pending voters that had yet to destroy their copies, because they were away or slow
      */
     record Erasure(
             String id,
@@ -159,7 +183,8 @@ public interface Erasures {
             Optional<Instant> decidedAt,
             Optional<Instant> erasedAt,
             List<String> purged,
-            List<String> pending) {
+            List<String> pending)
+            implements Course {
 
         public Erasure {
             keys = Set.copyOf(keys);

@@ -139,7 +139,8 @@ public final class ShardedEngine implements Engine {
     @Override
     public ControlRoom controlRoom() {
         ControlRoom one = main.controlRoom();
-        return new ControlRoom(one.devices(), one.alerts(), new RoutedDispatch(one.dispatch(), shards));
+        return new ControlRoom(
+                one.devices(), one.alerts(), new RoutedDispatch(one.dispatch(), shards), one.households());
     }
 
     @Override

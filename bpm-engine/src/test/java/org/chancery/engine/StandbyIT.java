@@ -9,6 +9,8 @@ import static org.chancery.engine.casework.BareEngine.AMR_WANG;
 import static org.chancery.engine.casework.BareEngine.ANALYST;
 import static org.chancery.engine.casework.BareEngine.AUDITOR;
 import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.casework.BareEngine.OFFICER;
+import static org.chancery.engine.casework.BareEngine.SECOND_OFFICER;
 import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
 
 import java.time.Clock;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -76,6 +79,32 @@ class StandbyIT extends OnThreeNodes {
                 .id();
     }
 
+    private void aHouseholdIsErasedThroughStandbys(Engine here, Engine there, String device) throws Exception {
+        Households leading = nodes.get(leader()).engine().controlRoom().households();
+        Households first = here.controlRoom().households();
+        Households second = there.controlRoom().households();
+        assertThat(first.key(ControlRoom.TWIN, device, 1)).isEmpty();
+        byte[] key = leading.present(ControlRoom.TWIN, Set.of(device)).get(device).secret();
+        assertThat(second.key(ControlRoom.TWIN, device, 1))
+                .as("a standby has a key that was made just now")
+                .hasValue(key);
+        await("also one that missed it before", () -> first.key(ControlRoom.TWIN, device, 1)
+                .isPresent());
+
+        first.moveIn(ADMIN, device, 1);
+        String id = first.request(OFFICER, device, 1, Erasures.Ground.PERSON_REQUEST);
+        second.confirm(SECOND_OFFICER, id);
+
+        await("it is carried out on every voter", () -> second.erasure(OFFICER, id)
+                .filter(erasure -> erasure.purged().size() == nodes.size())
+                .isPresent());
+        assertThat(List.of(leading, first, second))
+                .allSatisfy(node -> assertThat(node.key(ControlRoom.TWIN, device, 1)).isEmpty());
+        assertThat(leading.present(ControlRoom.TWIN, Set.of(device)).get(device).tenancy())
+                .isEqualTo(2);
+        assertThat(second.certificate(OFFICER, id).text()).contains("tenancy-erased", device);
+    }
+
     @Test
     void peopleWorkAtStandbysAsAtTheLeader() throws Exception {
         List<Engine> standbys = standbys();
@@ -97,6 +126,7 @@ class StandbyIT extends OnThreeNodes {
                 .as("the leader has the key that a standby has shown")
                 .singleElement()
                 .satisfies(lamp -> assertThat(lamp.key()).contains(keys.get("lamp")));
+        aHouseholdIsErasedThroughStandbys(here, there, "lamp");
 
         await(
                 "the other standby has it",

@@ -16,6 +16,9 @@ import java.util.Optional;
  */
 public interface PersonKeys {
 
+    /** Most keys that one call may create: an entry of so many is far shorter than a segment of the store's log. */
+    int MOST_AT_ONCE = 1_000;
+
     /** The person's 256-bit key, created on first use. Refuses a person whose key was erased. */
     default byte[] create(String personId) {
         return createAll(List.of(personId)).get(personId);
@@ -31,6 +34,16 @@ public interface PersonKeys {
 
     /** The person's key; empty if it never existed or was erased. */
     Optional<byte[]> find(String personId);
+
+    /**
+     * As {@link #find}, for whoever asks thousands of times a second: of a key that it lacks a member asks its leader
+     * once, and from then on only looks whether it has got it.
+     *
+     * @throws LedgerException.NoQuorum if it lacks the key and cannot tell whether there is one
+     */
+    default Optional<byte[]> lookUp(String personId) {
+        return find(personId);
+    }
 
     /** Whether this person's key existed and was erased. */
     boolean erased(String personId);

@@ -25,6 +25,11 @@ public record EngineKeys(PersonKeys keys) implements PersonKeys {
     }
 
     @Override
+    public Optional<byte[]> lookUp(String personId) {
+        return answer(() -> keys.lookUp(personId));
+    }
+
+    @Override
     public boolean erased(String personId) {
         return answer(() -> keys.erased(personId));
     }

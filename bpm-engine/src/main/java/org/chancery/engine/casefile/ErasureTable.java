@@ -22,8 +22,12 @@ import org.chancery.engine.Erasures.State;
  */
 public final class ErasureTable {
 
-    /** What a screen can show; whoever carries erasures out gets all of them. */
-    private static final int MOST_LISTED = 500;
+    /** Of any table of erasures: confirmed and not carried out, or not yet on every voter. */
+    public static final String UNFINISHED = "STATE_ = 'CONFIRMED' or STATE_ = 'ERASED' and PENDING_ <> ''";
+
+    /** As many as a screen can show; whoever carries erasures out gets all of them. */
+    public static final String AS_LISTED = " order by case when STATE_ = 'REQUESTED' then 0 else 1 end,"
+            + " REQUESTED_AT_ desc, ID_ fetch next 500 rows only";
 
     private final Connection connection;
 
@@ -117,7 +121,7 @@ public final class ErasureTable {
 
     /** Confirmed and not carried out, or not yet on every voter. */
     public List<Erasure> unfinished() {
-        return some("STATE_ = 'CONFIRMED' or STATE_ = 'ERASED' and PENDING_ <> ''");
+        return some(UNFINISHED);
     }
 
     /** Those of this person's key in all cases that are confirmed or carried out. */
@@ -147,13 +151,7 @@ public final class ErasureTable {
     }
 
     private List<Erasure> listed(String condition, Object... values) {
-        return Sql.ask(
-                connection,
-                "select * from CH_ERASURE where " + condition
-                        + " order by case when STATE_ = 'REQUESTED' then 0 else 1 end,"
-                        + " REQUESTED_AT_ desc, ID_ fetch next " + MOST_LISTED + " rows only",
-                this::read,
-                values);
+        return Sql.ask(connection, "select * from CH_ERASURE where " + condition + AS_LISTED, this::read, values);
     }
 
     private Erasure read(ResultSet row) throws SQLException {
@@ -179,11 +177,12 @@ public final class ErasureTable {
                 words(row.getString("PENDING_")).toList());
     }
 
-    private static String words(Collection<?> words) {
+    /** As a column holds them. */
+    public static String words(Collection<?> words) {
         return words.stream().map(Object::toString).collect(Collectors.joining(" "));
     }
 
-    private static Stream<String> words(String text) {
+    public static Stream<String> words(String text) {
         return Stream.of(text.split(" ")).filter(word -> !word.isEmpty());
     }
 }

@@ -31,10 +31,9 @@ import org.chancery.engine.deadline.CalendarRecords;
 import org.chancery.engine.enactment.CasesInFlight;
 import org.chancery.engine.enactment.Commencement;
 import org.chancery.engine.enactment.OnlyEnacted;
-import org.chancery.engine.erasure.CarryingOut;
+import org.chancery.engine.erasure.CaseErasing;
 import org.chancery.engine.erasure.Certificates;
 import org.chancery.engine.erasure.ErasureDesk;
-import org.chancery.engine.erasure.Unfinished;
 import org.chancery.engine.form.FormInput;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.inbox.CaseTerms;
@@ -215,12 +214,12 @@ public final class Casework {
                 new CasePast(ledger, opening, models.files(), fields),
                 new Reruns(transactions, ledger, opening));
         TaskDesk tasks = new TaskDesk(transactions, engine, models, keys, input);
-        CarryingOut carrying = new CarryingOut(transactions, keys, config.clock());
+        CaseErasing carrying = new CaseErasing(transactions, keys, config.clock());
         LedgerRecords ledgers = new LedgerRecords(transactions, ledger.sides(), config.clock());
         Upgrades upgrades = new Upgrades(transactions, config.clock(), ledger.members(), shard::mainVersion);
         List<Runnable> rounds = new ArrayList<>(List.of(
                 upgrades,
-                new Unfinished(carrying, ledger),
+                () -> carrying.resume(ledger),
                 shard.isMain() ? new GroupKeyRecords(transactions, ledger) : shard::adoptModels,
                 shard.isMain() ? commencement::round : () -> {},
                 new CasesInFlight(shard, ledger, transactions, config.clock()),
@@ -276,7 +275,8 @@ public final class Casework {
                         PlainFailures.of(Tasks.class, tasks),
                         workplace,
                         workbench,
-                        new ControlRoomDesks(config, shard, ledger, keys, engine, transactions, models, cases, rounds)
+                        new ControlRoomDesks(
+                                        config, shard, ledger, opening, keys, engine, transactions, models, cases, rounds)
                                 .open(),
                         PlainFailures.of(Seals.class, seals),
                         PlainFailures.of(Erasures.class, erasures),

@@ -25,6 +25,7 @@ public final class Conformance {
     private final LedgerTimes times = new LedgerTimes();
     private final NodeOrders nodes = new NodeOrders();
     private final Anchors anchors = new Anchors();
+    private final TenancyErasures tenancies = new TenancyErasures();
     private final InstantSource clock;
     private final List<Finding> unreadable = new ArrayList<>();
     /** Cases that have ended and were told of since {@link #ended} was asked. */
@@ -121,6 +122,8 @@ public final class Conformance {
                 nodes.apply(step).ifPresent(found::add);
             } else if (Anchors.isOne(step)) {
                 anchors.apply(step).ifPresent(found::add);
+            } else if (TenancyErasures.isOne(step)) {
+                tenancies.apply(step).ifPresent(found::add);
             } else if (Telling.isDeployment(step)) {
                 deployed.told(times.of(step));
             } else if (Telling.isOfCase(step)) {
@@ -183,6 +186,7 @@ public final class Conformance {
         deployed.write(out);
         nodes.write(out);
         anchors.write(out);
+        tenancies.write(out);
         out.texts(ended);
         return out.texts(library.missing()).bytes();
     }
@@ -196,6 +200,7 @@ public final class Conformance {
         deployed.read(in);
         nodes.read(in);
         anchors.read(in);
+        tenancies.read(in);
         ended.addAll(in.texts());
         library.missed(in.texts());
     }

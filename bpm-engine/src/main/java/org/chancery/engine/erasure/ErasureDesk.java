@@ -37,7 +37,7 @@ public final class ErasureDesk implements Erasures {
     private final PersonKeys keys;
     private final Clock clock;
     private final Holds holds;
-    private final CarryingOut carrying;
+    private final CaseErasing carrying;
     private final Certificates certificates;
 
     public ErasureDesk(
@@ -45,7 +45,7 @@ public final class ErasureDesk implements Erasures {
             DeployedModels models,
             PersonKeys keys,
             Clock clock,
-            CarryingOut carrying,
+            CaseErasing carrying,
             Certificates certificates) {
         this.transactions = transactions;
         this.models = models;
@@ -58,7 +58,7 @@ public final class ErasureDesk implements Erasures {
 
     @Override
     public List<Person> persons(Actor actor, String caseNumber) {
-        requireOfficer(actor);
+        TwoOfficers.requireOfficer(actor);
         return transactions.run(connection -> {
             CaseFile file = file(connection, caseNumber);
             Map<String, String> chinese = models.texts(file.definitionId(), "zh-CN");
@@ -83,7 +83,7 @@ public final class ErasureDesk implements Erasures {
 
     @Override
     public List<Paper> papers(Actor actor, String caseNumber, String personId) {
-        requireOfficer(actor);
+        TwoOfficers.requireOfficer(actor);
         return transactions.run(connection -> {
             CaseFile file = file(connection, caseNumber);
             Set<String> erased = subjects(connection, file).keys(personId);
@@ -156,7 +156,7 @@ public final class ErasureDesk implements Erasures {
                     Erasure erasure = waiting(connection, erasureId);
                     CaseFile file = file(connection, erasure.caseNumber());
                     if (!erasure.requestedBy().equals(actor.personId())) {
-                        requireOfficer(actor);
+                        TwoOfficers.requireOfficer(actor);
                         requireNotApplicant(actor, file);
                     }
                     new ErasureTable(connection)
@@ -168,13 +168,14 @@ public final class ErasureDesk implements Erasures {
 
     @Override
     public Erasure confirm(Actor actor, String erasureId) {
-        requireOfficer(actor);
+        TwoOfficers.requireOfficer(actor);
         act(
                 actor,
                 () -> transactions.run(connection -> {
                     Erasure erasure = waiting(connection, erasureId);
                     CaseFile file = file(connection, erasure.caseNumber());
-                    requireSecondPerson(actor, erasure, file);
+                    TwoOfficers.requireSecond(actor, erasure);
+                    requireNotApplicant(actor, file);
                     Subjects subjects = subjects(connection, file);
                     subjects.require(erasure.person());
                     List<CaseFile> concerned = Holds.concerned(new CaseTable(connection), file, erasure.person());
@@ -189,13 +190,6 @@ public final class ErasureDesk implements Erasures {
         carrying.attempt(erasureId);
         return transactions.run(connection ->
                 new ErasureTable(connection).byId(erasureId).orElseThrow(() -> new NotFound("erasure", erasureId)));
-    }
-
-    private static void requireSecondPerson(Actor actor, Erasure erasure, CaseFile file) {
-        if (erasure.requestedBy().equals(actor.personId())) {
-            throw new NotPermitted("erasure.second-person", Map.of());
-        }
-        requireNotApplicant(actor, file);
     }
 
     private static void requireNotApplicant(Actor actor, CaseFile file) {
@@ -219,7 +213,7 @@ public final class ErasureDesk implements Erasures {
                     new ErasureTable(connection).byId(erasureId).orElseThrow(() -> new NotFound("erasure", erasureId));
             CaseFile file = file(connection, erasure.caseNumber());
             if (!List.of(erasure.requestedBy(), file.applicant()).contains(actor.personId())) {
-                requireOfficer(actor);
+                TwoOfficers.requireOfficer(actor);
             }
             return certificates.leaf(connection, erasure);
         });
@@ -236,11 +230,7 @@ public final class ErasureDesk implements Erasures {
         Erasure found = erasures.byId(id).orElseThrow(() -> new NotFound("erasure", id));
         erasures.lock(found.caseNumber());
         erasures.lockDecision(id); // a case that the person is filing right now is seen once it is filed
-        Erasure erasure = erasures.byId(id).orElseThrow(() -> new NotFound("erasure", id));
-        if (erasure.state() != State.REQUESTED) {
-            throw new AlreadyDone("erasure.decided-already", Map.of("by", erasure.decidedBy()));
-        }
-        return erasure;
+        return TwoOfficers.waiting(erasures.byId(id).orElseThrow(() -> new NotFound("erasure", id)));
     }
 
     private static void requireMayRequest(Actor actor, CaseFile file, String person) {
@@ -251,13 +241,7 @@ public final class ErasureDesk implements Erasures {
         if (own) {
             throw new NotPermitted("erasure.own-case", Map.of());
         }
-        requireOfficer(actor);
-    }
-
-    private static void requireOfficer(Actor actor) {
-        if (!actor.is(Role.DATA_OFFICER)) {
-            throw new NotPermitted("erasure.officers-only", Map.of());
-        }
+        TwoOfficers.requireOfficer(actor);
     }
 
     private Subjects subjects(Connection connection, CaseFile file) {

@@ -40,6 +40,11 @@ public final class ShardKeys implements PersonKeys {
     }
 
     @Override
+    public Optional<byte[]> lookUp(String personId) {
+        return all.lookUp(prefix + personId);
+    }
+
+    @Override
     public boolean erased(String personId) {
         return all.erased(prefix + personId);
     }

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.engine.Changes;
+import org.chancery.engine.ControlRoom;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
@@ -18,7 +19,7 @@ class CallsTest {
 
     @Test
     void whatChangesSomethingCanBeAnsweredByTheNextLeader() {
-        List<RecordComponent> faces = Stream.of(Workplace.class, Workbench.class)
+        List<RecordComponent> faces = Stream.of(Workplace.class, Workbench.class, ControlRoom.class)
                 .flatMap(group -> Arrays.stream(group.getRecordComponents()))
                 .toList();
         for (RecordComponent face : faces) {

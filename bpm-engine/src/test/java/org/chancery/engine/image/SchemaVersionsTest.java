@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class SchemaVersionsTest {
 
     /** Ledgers were written under these. A new version adds one at the end; none is ever changed. */
-    private static final List<String> RELEASED = List.of("ff9a49e2", "4d256ced", "44eeb0ec", "3c5a1ab8", "4b380ff7");
+    private static final List<String> RELEASED =
+            List.of("ff9a49e2", "4d256ced", "44eeb0ec", "3c5a1ab8", "4b380ff7", "e464f99f");
 
     @Test
     void whatWasReleasedStaysAsItIs() throws SQLException {

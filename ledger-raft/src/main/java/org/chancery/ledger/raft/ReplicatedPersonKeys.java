@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -26,8 +28,8 @@ final class ReplicatedPersonKeys implements PersonKeys {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPersonKeys.class);
 
-    /** An entry of so many keys is far shorter than a segment of the log. */
-    private static final int MOST_AT_ONCE = 1_000;
+    /** So many missing keys are remembered; then each is asked for once more. */
+    private static final int MOST_MISSING = 100_000;
 
     private static final Duration FORGETTING = Duration.ofSeconds(10);
     private static final Duration SHORTLY = Duration.ofMillis(500);
@@ -37,6 +39,7 @@ final class ReplicatedPersonKeys implements PersonKeys {
     private final Supplier<RunningVoter> voter;
     private final Duration timeout;
     private final Predicate<String> running;
+    private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
     ReplicatedPersonKeys(VoterSlot slot, Duration timeout, Predicate<String> running) {
         this.voter = slot::required;
@@ -87,6 +90,23 @@ final class ReplicatedPersonKeys implements PersonKeys {
         } catch (LedgerException.NoQuorum cannotTell) {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public Optional<byte[]> lookUp(String personId) {
+        PersonKeyTable known = table();
+        Optional<byte[]> key = known.find(personId);
+        if (key.isPresent() || known.erased(personId) || missing.contains(personId)) {
+            return key;
+        }
+        key = voter.get().personsNow(SHORTLY).find(personId);
+        if (key.isEmpty()) {
+            if (missing.size() >= MOST_MISSING) {
+                missing.clear();
+            }
+            missing.add(personId);
+        }
+        return key;
     }
 
     @Override

@@ -51,7 +51,7 @@ class CityTopicsTest {
                 (proxy, method, arguments) -> open.stream()
                         .map(number -> new CityCase(number, "", "", "", Instant.EPOCH, List.of()))
                         .toList());
-        topics = city.topics(new ControlRoom(null, null, knowingWhatIsOpen));
+        topics = city.topics(new ControlRoom(null, null, knowingWhatIsOpen, null));
     }
 
     @AfterEach

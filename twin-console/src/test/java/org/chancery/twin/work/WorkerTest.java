@@ -162,7 +162,7 @@ class WorkerTest {
                 change.complete((Runnable) with[0]);
                 return (AutoCloseable) () -> {};
             }
-            return new ControlRoom(null, null, dispatch);
+            return new ControlRoom(null, null, dispatch, null);
         });
     }
 
