@@ -6,24 +6,38 @@ import { membersOf } from './receipt.js';
 const isText = (value) => typeof value === 'string' && value !== '';
 const list = (value) => (Array.isArray(value) && value.length > 0 ? value.map(String).join(', ') : undefined);
 
+const OF_HOUSEHOLD = 'tenancy-erased';
+
+/** Which device and household it is, the record only commits to. A text is committed to in JSON's quotes. */
+function ofHousehold({ values }, transition, at, say) {
+  const [device, tenancy] = ['device', 'tenancy'].map((name) =>
+    values.find((each) => each.transition === transition && each.name === name)?.value?.replaceAll('"', ''),
+  );
+  return device === undefined || tenancy === undefined
+    ? say('erased.household.withheld', at)
+    : say('erased.household', device, tenancy, at);
+}
+
 /** Every erasure of which this record tells as carried out, in sentences; nothing if it tells of none. */
 export function erasures(receipt, report) {
   const { say } = report;
   const record = membersOf(receipt);
   const transitions = Array.isArray(record.transitions) ? record.transitions : [];
   return transitions
-    .filter((each) => each?.type === 'erased')
+    .filter((each) => each?.type === 'erased' || each?.type === OF_HOUSEHOLD)
     .flatMap((told) => {
       const subject = isText(told.case) ? told.case : String(record.case ?? '');
       const at = isText(told.at) ? told.at : String(record.time ?? '');
       const shown = Number.isNaN(Date.parse(at)) ? at : report.at(at);
       const ground = say(`ground.${told.ground}`);
       const pending = list(told.pending);
+      const household = told.type === OF_HOUSEHOLD;
+      const by = household ? 'erased.household.by' : 'erased.by';
       const lines = [
-        say('erased', subject, shown),
+        household ? ofHousehold(receipt, transitions.indexOf(told), shown, say) : say('erased', subject, shown),
         say('erased.keys', list(told.keys) ?? '–'),
         say('erased.ground', ground.startsWith('ground.') ? String(told.ground ?? '–') : ground),
-        say('erased.by', String(told.requestedBy ?? '–'), String(told.confirmedBy ?? '–')),
+        say(by, String(told.requestedBy ?? '–'), String(told.confirmedBy ?? '–')),
         say('erased.purged', list(told.purged) ?? '–'),
         ...(pending === undefined ? [] : [say('erased.pending', pending)]),
       ];

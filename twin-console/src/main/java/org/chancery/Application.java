@@ -50,6 +50,7 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/clock.css")
 @StyleSheet("console/pages.css")
 @StyleSheet("console/devices.css")
+@StyleSheet("console/households.css")
 @StyleSheet("console/notices.css")
 @StyleSheet("console/effects.css")
 @StyleSheet("console/inbox.css")

@@ -8,16 +8,22 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Engine;
+import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
 import org.chancery.twin.Terms;
@@ -33,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DevicesIT {
 
     private static final String LAMP = Terms.id(Terms.LAMP, "17");
+    private static final String METER = Terms.id(Terms.METER, "flat-3");
 
     @TempDir
     static Path data;
@@ -55,7 +62,11 @@ class DevicesIT {
             Thread.sleep(50);
         }
         twin.journal()
-                .append(List.of(new Event.Described(Entity.of(Terms.LAMP, "17").called("路灯17", "Lamp 17"))));
+                .append(List.of(
+                        new Event.Described(Entity.of(Terms.LAMP, "17").called("路灯17", "Lamp 17")),
+                        new Event.Described(Entity.of(Terms.METER, "flat-3")
+                                .called("3号住宅电表", "Meter of flat 3")
+                                .having(Terms.PERSONAL, true))));
         Clock clock = office.part(Clock.class);
         try (Uplink uplink = twin.intake().gateway(FiledCase.actor(office, "admin"), "cabinet", List.of(LAMP), clock)) {
             Instant now = clock.instant();
@@ -116,6 +127,7 @@ class DevicesIT {
         assertThat(page.locator("#faults"))
                 .containsText(Pattern.compile("Shifted clock\\s*Its time was 3\\d{3} s ahead"));
         assertThat(page.locator("#device .links button")).hasText("Revoke");
+        assertThat(page.locator(".tenancies")).hasCount(0);
 
         button(page, "Revoke").press("Enter");
         assertThat(button(page, "No, go back")).isFocused();
@@ -127,6 +139,64 @@ class DevicesIT {
         assertThat(meters.get("chancery.intake.readings").functionCounter().count())
                 .isEqualTo(2);
         assertThat(meters.get("chancery.intake.room").gauge().value()).isEqualTo(20_000);
+    }
+
+    @Test
+    void aHouseholdMovesOutAndTwoOfficersEraseItsReadings() throws IOException {
+        ControlRoom room = office.part(Engine.class).controlRoom();
+        room.devices().issue(FiledCase.actor(office, "admin"), List.of(METER), "");
+        room.households().present(ControlRoom.TWIN, Set.of(METER));
+
+        Page operator = office.person("city");
+        operator.navigate("devices?device=" + METER);
+        button(operator, "登记新住户入住").press("Enter");
+        assertThat(button(operator, "不，返回")).isFocused();
+        button(operator, "是，从现在起").click();
+        assertThat(operator.locator(".tenancies tbody tr")).containsText(new String[] {"现住户", "设备启用时"});
+
+        Page officer = office.person("officer", "en", ColorScheme.LIGHT, 1280, 800);
+        officer.navigate("erasures?device=" + LAMP);
+        assertThat(officer.locator(".erasure-households")).containsText("is in no dwelling");
+        officer.getByLabel("Id of a household’s device").fill(METER);
+        button(officer, "Show households").click();
+        officer.locator(".tenancies tbody tr:nth-child(2) button").click();
+        assertThat(officer.locator(".erasure-households .notice")).containsText("Household no. 1, until");
+        gallery.look(officer, "households-request", "en");
+        button(officer, "Request").click();
+        assertThat(officer.locator(".erasure-decision button")).hasText("Withdraw");
+
+        Page second = office.person("officer2");
+        second.navigate("erasures");
+        second.getByText("查看").click();
+        assertThat(second.locator(".erasure-decision")).containsText("第 1 任住户");
+        gallery.look(second, "households-decide", "zh-CN");
+        assertThat(room.households().key(ControlRoom.TWIN, METER, 1)).isPresent();
+        button(second, "永久删除").click();
+        Locator link = second.locator(".erasure-decision a[download]");
+        Path certificate = second.waitForDownload(link::click).path();
+
+        assertThat(room.households().key(ControlRoom.TWIN, METER, 1)).isEmpty();
+        assertThat(verified(certificate))
+                .startsWith("VALID")
+                .contains("CERTIFICATE OF ERASURE: what the device " + METER + " reported of its household no. 1");
+        assertThat(operator.request().get(link.getAttribute("href")).status()).isEqualTo(404);
+        assertThat(operator.locator(".tenancies tbody tr")).containsText(new String[] {"保存中", "已删除"});
+        gallery.look(operator, "device-households", "zh-CN");
+        officer.navigate("verify");
+        officer.locator("#receipt-file").setInputFiles(certificate);
+        assertThat(officer.locator(".erasure")).containsText(METER + " reported of its household no. 1");
+    }
+
+    /** What {@code ./chancery verify} says. */
+    private static String verified(Path receipt) {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        VerifyCommand.run(
+                Locale.ENGLISH,
+                out,
+                out,
+                List.of("--key-file", data.resolve("log.vkey").toString(), receipt.toString()));
+        return said.toString(StandardCharsets.UTF_8);
     }
 
     private static Locator button(Page page, String name) {

@@ -1,6 +1,7 @@
 package org.chancery.ledger.verify;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,47 +11,59 @@ import java.util.stream.Collectors;
  * What a proven record says of an erasure that was carried out: with its receipt, the certificate of the erasure. The
  * transition is of type {@code erased}; its members {@code erasure}, {@code ground}, {@code keys} (names of the erased
  * keys in this case), {@code requestedBy}, {@code confirmedBy} (names of persons in this case), {@code purged} and
- * {@code pending} (voters).
+ * {@code pending} (voters). One of type {@code tenancy-erased} tells the same of no case, and commits to a {@code device}
+ * and to which of its households is meant, the {@code tenancy}.
+ *
+ * @param shown by name, what the receipt discloses of that which the transition commits to
  */
-final class ErasureStatement {
+record ErasureStatement(Map<?, ?> transition, String subject, String time, Map<String, String> shown) {
 
-    private final Map<?, ?> transition;
-    private final String subject;
-    private final String time;
-
-    private ErasureStatement(Map<?, ?> transition, String subject, String time) {
-        this.transition = transition;
-        this.subject = subject;
-        this.time = time;
-    }
+    private static final String OF_HOUSEHOLD = "tenancy-erased";
 
     /** Every erasure of which this record tells as carried out. */
     static List<ErasureStatement> in(Verdict.Valid receipt) {
         Map<String, Object> record = JsonText.object(receipt.record()).orElse(Map.of());
+        List<?> transitions = record.get("transitions") instanceof List<?> all ? all : List.of();
         List<ErasureStatement> erased = new ArrayList<>();
-        if (record.get("transitions") instanceof List<?> transitions) {
-            for (Object each : transitions) {
-                if (each instanceof Map<?, ?> transition && "erased".equals(transition.get("type"))) {
-                    String subject =
-                            text(transition, "case").isEmpty() ? text(record, "case") : text(transition, "case");
-                    String at = text(transition, "at").isEmpty() ? text(record, "time") : text(transition, "at");
-                    erased.add(new ErasureStatement(transition, subject, at));
-                }
+        for (int number = 0; number < transitions.size(); number++) {
+            if (transitions.get(number) instanceof Map<?, ?> transition
+                    && List.of("erased", OF_HOUSEHOLD).contains(text(transition, "type"))) {
+                String subject = text(transition, "case").isEmpty() ? text(record, "case") : text(transition, "case");
+                String at = text(transition, "at").isEmpty() ? text(record, "time") : text(transition, "at");
+                erased.add(new ErasureStatement(transition, subject, at, shown(receipt, number)));
             }
         }
         return erased;
     }
 
+    /** A text is committed to in JSON's quotes; a device's id has nothing that JSON would escape. */
+    private static Map<String, String> shown(Verdict.Valid receipt, int transition) {
+        Map<String, String> shown = new HashMap<>();
+        receipt.values().stream()
+                .filter(value -> value.transition() == transition)
+                .forEach(value -> value.opened()
+                        .ifPresent(opened -> shown.put(value.name(), opened.value().replace("\"", ""))));
+        return shown;
+    }
+
     /** The statement in sentences. */
     List<String> lines(Words words) {
         List<String> lines = new ArrayList<>();
-        lines.add(words.say("erased", subject, time));
+        boolean household = text(transition, "type").equals(OF_HOUSEHOLD);
+        lines.add(household ? ofHousehold(words) : words.say("erased", subject, time));
         lines.add(words.say("erased.keys", listed("keys").orElse("–")));
         lines.add(words.say("erased.ground", words.ground(text(transition, "ground"))));
-        lines.add(words.say("erased.by", text(transition, "requestedBy"), text(transition, "confirmedBy")));
+        String by = household ? "erased.household.by" : "erased.by";
+        lines.add(words.say(by, text(transition, "requestedBy"), text(transition, "confirmedBy")));
         lines.add(words.say("erased.purged", listed("purged").orElse("–")));
         listed("pending").ifPresent(voters -> lines.add(words.say("erased.pending", voters)));
         return lines;
+    }
+
+    private String ofHousehold(Words words) {
+        return shown.containsKey("device") && shown.containsKey("tenancy")
+                ? words.say("erased.household", shown.get("device"), shown.get("tenancy"), time)
+                : words.say("erased.household.withheld", time);
     }
 
     private Optional<String> listed(String member) {

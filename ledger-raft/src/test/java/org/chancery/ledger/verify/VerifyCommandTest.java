@@ -89,6 +89,17 @@ class VerifyCommandTest {
     }
 
     @Test
+    void theBareReceiptOfAHouseholdsErasureSaysThatItDoesNotTellWhose() throws IOException {
+        String record = "{\"time\":\"2026-11-23T10:00:00Z\",\"transitions\":[{\"confirmedBy\":\"k-b\","
+                + "\"requestedBy\":\"k-a\",\"type\":\"tenancy-erased\"}],\"v\":3}";
+        log.store.append(new UUID(8, 1), 3, 20, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
+        Files.write(folder.resolve("e.receipt"), log.receipt(20));
+        assertThat(run(Locale.ENGLISH, "e.receipt").out)
+                .contains("CERTIFICATE OF ERASURE: what a device", "does not tell which", "in this erasure alone");
+        assertThat(run(Locale.CHINA, "e.receipt").out).contains("删除证明：某设备");
+    }
+
+    @Test
     void aValidReceiptSaysSoFirstAndShowsRecordAndProof() {
         Said said = run(Locale.ENGLISH, "r.receipt");
         assertThat(said.out)

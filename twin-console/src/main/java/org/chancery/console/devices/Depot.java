@@ -19,6 +19,7 @@ import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Refusals;
 import org.chancery.engine.Actor;
+import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Devices;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.Entity;
@@ -26,7 +27,11 @@ import org.chancery.twin.Twin;
 
 /** What the parts of one person's screen work with. */
 record Depot(
-        Actor actor, Devices devices, Twin twin, People people, OfficeTime time, Refusals refusals, Locale locale) {
+        Actor actor, ControlRoom room, Twin twin, People people, OfficeTime time, Refusals refusals, Locale locale) {
+
+    Devices devices() {
+        return room.devices();
+    }
 
     String t(String key, Object... parameters) {
         return I18NProvider.translate(locale, key, parameters);

@@ -2,18 +2,24 @@ package org.chancery.console.devices;
 
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import org.chancery.console.erasures.TenancyList;
 import org.chancery.console.shell.Facts;
 import org.chancery.console.shell.Notice;
+import org.chancery.console.shell.Question;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Devices.Device;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Reading;
 
-/** One device: how it stands, what may be done about its key, and its faults. */
+/** One device: how it stands, what may be done about its key, its households and its faults. */
 class DevicePage extends Div {
 
     private static final long serialVersionUID = 1;
@@ -24,15 +30,28 @@ class DevicePage extends Div {
     private final Div answer = new Div();
     private final Div actions = new Div();
     private final FaultList faults;
+    private final transient Optional<TenancyList> tenancies;
     private transient Device device;
 
     DevicePage(Depot depot, Device device) {
         this.depot = depot;
         this.device = device;
         this.faults = new FaultList(depot, device.id());
+        this.tenancies = depot.twin().mirror(depot.actor()).isPersonal(device.id())
+                ? Optional.of(new TenancyList(
+                        depot.room().households(),
+                        depot.actor(),
+                        device.id(),
+                        depot.time(),
+                        depot.refusals(),
+                        Optional.empty()))
+                : Optional.empty();
         setId("device");
         actions.addClassName("links");
-        add(facts, answer, actions, faults);
+        add(facts, answer, actions);
+        tenancies.ifPresent(list ->
+                add(new Section(new H2(depot.t("households.title")), new Paragraph(depot.t("households.lead")), list)));
+        add(faults);
         show();
         refresh();
     }
@@ -44,6 +63,7 @@ class DevicePage extends Div {
             show();
         }
         heard.setText(heard());
+        tenancies.ifPresent(TenancyList::refresh);
         faults.refresh();
     }
 
@@ -92,12 +112,10 @@ class DevicePage extends Div {
                 actions.setVisible(true);
                 asking.focus();
             });
-            Div answers = new Div(depot.button(key + ".yes", "primary", act), back);
-            answers.addClassName("links");
+            NativeButton yes = depot.button(key + ".yes", "primary", act);
             answer.removeAll();
-            answer.add(new Notice(Notice.Kind.NOTE, depot.t(key + ".sure"), depot.t(key + ".text"), answers));
+            answer.add(new Question(depot.t(key + ".sure"), depot.t(key + ".text"), yes, back));
             actions.setVisible(false);
-            back.focus();
         });
         actions.add(asking);
     }

@@ -58,7 +58,7 @@ public class DevicesView extends Screen implements BeforeEnterObserver {
         this.live = live;
         this.depot = Optional.ofNullable(twins.getIfAvailable())
                 .map(twin -> new Depot(
-                        SignedIn.actor(), engine.controlRoom().devices(), twin, people, time, refusals, getLocale()));
+                        SignedIn.actor(), engine.controlRoom(), twin, people, time, refusals, getLocale()));
         addClassNames("wide", "devices");
         if (depot.isPresent()) {
             addAttachListener(attached -> lookAgain(attached.getUI()));

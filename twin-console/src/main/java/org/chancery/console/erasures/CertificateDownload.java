@@ -1,9 +1,12 @@
 package org.chancery.console.erasures;
 
 import java.nio.charset.StandardCharsets;
+import java.util.function.BiFunction;
 import org.chancery.console.access.SignedIn;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.ledger.Receipt;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -24,9 +27,17 @@ class CertificateDownload {
 
     @GetMapping("/receipts/erasures/{id}")
     ResponseEntity<byte[]> certificate(@PathVariable String id) {
+        return file(id, engine.erasures()::certificate);
+    }
+
+    @GetMapping("/receipts/erasures/households/{id}")
+    ResponseEntity<byte[]> ofHousehold(@PathVariable String id) {
+        return file(id, engine.controlRoom().households()::certificate);
+    }
+
+    private static ResponseEntity<byte[]> file(String id, BiFunction<Actor, String, Receipt> certificate) {
         try {
-            byte[] file =
-                    engine.erasures().certificate(SignedIn.actor(), id).text().getBytes(StandardCharsets.UTF_8);
+            byte[] file = certificate.apply(SignedIn.actor(), id).text().getBytes(StandardCharsets.UTF_8);
             String name = "erasure-" + id.replaceAll("[^A-Za-z0-9_-]", "") + ".receipt";
             return ResponseEntity.ok()
                     .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))

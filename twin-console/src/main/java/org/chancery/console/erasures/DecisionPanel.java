@@ -5,53 +5,74 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
-import java.util.List;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.Refusals;
-import org.chancery.engine.Engine;
+import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Erasures.Erasure;
-import org.chancery.engine.Erasures.Paper;
+import org.chancery.engine.Erasures;
+import org.chancery.engine.Erasures.Course;
 import org.chancery.engine.Erasures.State;
+import org.chancery.engine.Households;
 
 /** One erasure: whom it concerns, where it stands, and the decision, if it is this officer's to take. */
 class DecisionPanel extends Section {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Engine engine;
     private final transient Refusals refusals;
-    private final transient ErasureWords words;
-    private final transient Erasure erasure;
+    private final transient Course erasure;
     private final Div above = new Div();
 
-    DecisionPanel(Engine engine, Refusals refusals, ErasureWords words, Erasure erasure) {
-        this.engine = engine;
-        this.refusals = refusals;
-        this.words = words;
-        this.erasure = erasure;
-        addClassName("erasure-decision");
+    DecisionPanel(Erasures erasures, Refusals refusals, ErasureWords words, Erasures.Erasure erasure) {
+        this(refusals, erasure);
+        Actor actor = SignedIn.actor();
         add(new H2(getTranslation("erasures.one", erasure.caseNumber())), above);
-        engine.erasures().persons(SignedIn.actor(), erasure.caseNumber()).stream()
+        erasures.persons(actor, erasure.caseNumber()).stream()
                 .filter(person ->
                         person.id().equals(erasure.person()) || erasure.keys().contains(person.id()))
                 .forEach(person -> add(words.whom(person, getLocale())));
         add(words.facts(erasure, getLocale()));
         if (erasure.state() == State.REQUESTED) {
-            List<Paper> papers = engine.erasures().papers(SignedIn.actor(), erasure.caseNumber(), erasure.person());
-            add(new PapersAtStake(papers, words), decision());
+            add(
+                    new PapersAtStake(erasures.papers(actor, erasure.caseNumber(), erasure.person()), words),
+                    decision(
+                            getTranslation("erasures.final.text"),
+                            () -> erasures.confirm(actor, erasure.id()),
+                            () -> erasures.decline(actor, erasure.id())));
         }
     }
 
-    boolean shows(Erasure other) {
+    DecisionPanel(Households households, Refusals refusals, ErasureWords words, Households.Erasure erasure) {
+        this(refusals, erasure);
+        Actor actor = SignedIn.actor();
+        add(new H2(getTranslation("households.erasure.at", erasure.device())), above);
+        households.tenancies(actor, erasure.device()).stream()
+                .filter(tenancy -> tenancy.number() == erasure.tenancy())
+                .forEach(tenancy -> add(new Paragraph(words.household(tenancy, getLocale()))));
+        add(words.facts(erasure, getLocale()));
+        if (erasure.state() == State.REQUESTED) {
+            add(decision(
+                    getTranslation("households.final.text"),
+                    () -> households.confirm(actor, erasure.id()),
+                    () -> households.decline(actor, erasure.id())));
+        }
+    }
+
+    private DecisionPanel(Refusals refusals, Course erasure) {
+        this.refusals = refusals;
+        this.erasure = erasure;
+        addClassName("erasure-decision");
+    }
+
+    boolean shows(Course other) {
         return erasure.equals(other);
     }
 
-    private Div decision() {
+    private Div decision(String warning, Runnable confirming, Runnable declining) {
         boolean own = erasure.requestedBy().equals(SignedIn.actor().personId());
-        NativeButton decline =
-                new NativeButton(getTranslation(own ? "erasures.withdraw" : "erasures.decline"), click -> decline());
+        NativeButton decline = new NativeButton(
+                getTranslation(own ? "erasures.withdraw" : "erasures.decline"), click -> act(declining));
         decline.addClassNames("action", "plain");
         Div bar = new Div();
         bar.addClassName("holding");
@@ -63,16 +84,11 @@ class DecisionPanel extends Section {
         confirm.addClassNames("action", "primary");
         confirm.addClickListener(click -> {
             confirm.setEnabled(false);
-            act(() -> engine.erasures().confirm(SignedIn.actor(), erasure.id()));
+            act(confirming);
             confirm.setEnabled(true);
         });
         bar.add(confirm, decline);
-        return new Div(new Notice(
-                Notice.Kind.NOTE, getTranslation("erasures.final"), getTranslation("erasures.final.text"), bar));
-    }
-
-    private void decline() {
-        act(() -> engine.erasures().decline(SignedIn.actor(), erasure.id()));
+        return new Div(new Notice(Notice.Kind.NOTE, getTranslation("erasures.final"), warning, bar));
     }
 
     private void act(Runnable act) {

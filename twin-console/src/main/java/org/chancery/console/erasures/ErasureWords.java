@@ -12,11 +12,13 @@ import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Texts;
 import org.chancery.engine.Cases;
+import org.chancery.engine.Erasures.Course;
 import org.chancery.engine.Erasures.Erasure;
 import org.chancery.engine.Erasures.Hold;
 import org.chancery.engine.Erasures.Paper;
 import org.chancery.engine.Erasures.Person;
 import org.chancery.engine.Erasures.State;
+import org.chancery.engine.Households.Tenancy;
 import org.chancery.engine.Notices;
 
 /** Erasures in the words of one reader. */
@@ -36,7 +38,7 @@ public final class ErasureWords {
         return texts.getTranslation(key, locale, parameters);
     }
 
-    String state(Erasure erasure, Locale locale) {
+    String state(Course erasure, Locale locale) {
         String key = erasure.state() == State.ERASED && !erasure.pending().isEmpty()
                 ? "erasure.state.PENDING"
                 : "erasure.state." + erasure.state();
@@ -80,6 +82,18 @@ public final class ErasureWords {
                 .collect(Collectors.joining(", "));
     }
 
+    /** Nothing but its time tells a household from the others. */
+    String household(Tenancy tenancy, Locale locale) {
+        String key = "households.span" + (tenancy.since().isPresent() ? ".since" : "")
+                + (tenancy.until().isPresent() ? ".until" : "");
+        return say(
+                locale,
+                key,
+                tenancy.number(),
+                tenancy.since().map(at -> minute(at, locale)).orElse(""),
+                tenancy.until().map(at -> minute(at, locale)).orElse(""));
+    }
+
     String hold(Hold hold, Locale locale) {
         return hold.until()
                 .map(until -> say(locale, "erasure.hold.RETENTION", hold.caseNumber(), time.day(until, locale)))
@@ -94,7 +108,7 @@ public final class ErasureWords {
         return say(locale, "erasures.paper." + paper.kind(), paper.caseNumber(), author, minute(paper.at(), locale));
     }
 
-    Facts facts(Erasure erasure, Locale locale) {
+    Facts facts(Course erasure, Locale locale) {
         Facts facts = new Facts()
                 .fact(say(locale, "erasure.state"), state(erasure, locale))
                 .fact(say(locale, "erasure.ground"), say(locale, "erasure.ground." + erasure.ground()))
@@ -105,10 +119,10 @@ public final class ErasureWords {
                                 "erasure.by",
                                 who(erasure.requestedBy(), locale),
                                 time.minute(erasure.requestedAt(), locale)));
-        if (!erasure.despite().isEmpty()) {
+        if (erasure instanceof Erasure ofPerson && !ofPerson.despite().isEmpty()) {
             facts.fact(
                     say(locale, "erasure.despite"),
-                    erasure.despite().stream()
+                    ofPerson.despite().stream()
                             .map(kind -> say(locale, "erasure.despite." + kind))
                             .sorted()
                             .collect(Collectors.joining(", ")));
@@ -125,8 +139,9 @@ public final class ErasureWords {
         return facts;
     }
 
-    Anchor certificate(Erasure erasure, Locale locale) {
-        Anchor link = new Anchor("receipts/erasures/" + erasure.id(), say(locale, "erasure.certificate.get"));
+    Anchor certificate(Course erasure, Locale locale) {
+        String folder = erasure instanceof Erasure ? "receipts/erasures/" : "receipts/erasures/households/";
+        Anchor link = new Anchor(folder + erasure.id(), say(locale, "erasure.certificate.get"));
         link.getElement().setAttribute("download", true);
         link.setRouterIgnore(true);
         return link;

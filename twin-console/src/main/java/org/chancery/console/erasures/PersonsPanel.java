@@ -7,12 +7,8 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.Choice;
 import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Rows;
@@ -76,15 +72,6 @@ class PersonsPanel extends Section {
         try {
             Actor actor = SignedIn.actor();
             List<Hold> holds = engine.erasures().holds(actor, caseNumber, person.id());
-            Map<String, String> grounds = new LinkedHashMap<>();
-            Arrays.stream(Ground.values())
-                    .forEach(ground -> grounds.put(ground.name(), getTranslation("erasure.ground." + ground)));
-            Choice ground = new Choice(grounds);
-            ground.getElement().setAttribute("aria-label", getTranslation("erasure.ground"));
-            NativeButton send = new NativeButton(
-                    getTranslation(holds.isEmpty() ? "erasures.request.send" : "erasures.request.despite"));
-            send.addClassNames("action", "primary");
-            send.addClickListener(click -> send(person, Ground.valueOf(ground.value()), !holds.isEmpty(), send));
             Notice what = new Notice(
                     Notice.Kind.NOTE,
                     getTranslation("erasures.request.title"),
@@ -97,23 +84,14 @@ class PersonsPanel extends Section {
                 holds.forEach(hold -> held.add(new ListItem(words.hold(hold, getLocale()))));
                 form.add(new Paragraph(getTranslation("erasures.held")), held);
             }
-            Div act = new Div(ground, send);
-            act.addClassName("search-bar");
-            form.add(act);
+            form.add(new GroundBar(
+                    List.of(Ground.values()),
+                    getTranslation(holds.isEmpty() ? "erasures.request.send" : "erasures.request.despite"),
+                    refusals,
+                    ground -> engine.erasures().request(actor, caseNumber, person.id(), ground, !holds.isEmpty())));
             request.add(form);
         } catch (EngineException refusal) {
             request.add(refusals.notice(refusal, getLocale()));
-        }
-    }
-
-    private void send(Person person, Ground ground, boolean despite, NativeButton send) {
-        send.setEnabled(false);
-        try {
-            String id = engine.erasures().request(SignedIn.actor(), caseNumber, person.id(), ground, despite);
-            ErasuresView.look("id", id);
-        } catch (EngineException refusal) {
-            request.addComponentAsFirst(refusals.notice(refusal, getLocale()));
-            send.setEnabled(true);
         }
     }
 }
