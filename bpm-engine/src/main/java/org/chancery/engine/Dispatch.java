@@ -87,9 +87,25 @@ public interface Dispatch {
         }
     }
 
-    /** @param results typed, small and of no person; they become variables of the case. Of a
-     * {@link #READ} the same record tells what was read, and for which purpose */
+    /**
+     * Of a {@link #READ} the same record tells what was read, and for which purpose.
+     *
+     * @param results typed, small and of no person, they become variables of the case; or {@link Personal}
+     */
     void finish(Job job, Map<String, Object> results);
+
+    /**
+     * A result that becomes no variable but a personal field, which the case's forms can show: sealed under the key of its
+     * applicant, or under the one that stands in where nobody applied. Of whoever was erased nothing is kept.
+     *
+     * @param text as forms type it; empty takes the field's value away
+     */
+    record Personal(String text) {
+        @Override
+        public String toString() {
+            return "personal";
+        }
+    }
 
     /** It is tried again after a while; the third time it becomes an incident. @param reason names no person */
     void fail(Job job, String reason);

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import org.chancery.engine.trial.TrialDatabase;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,7 +90,8 @@ class DispatchTest {
             </definitions>""";
 
     private static final String NOTE = """
-            {"id":"note","components":[{"type":"textfield","key":"address","properties":{"privacy":"public"}}]}""";
+            {"id":"note","components":[{"type":"textfield","key":"address","properties":{"privacy":"public"}},
+             {"type":"number","key":"power","readonly":true,"properties":{"privacy":"personal"}}]}""";
 
     private static final String DMN = """
             <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="t" name="t" namespace="t">
@@ -186,6 +191,33 @@ class DispatchTest {
                         .comments())
                 .extracting(Papers.Comment::state)
                 .containsExactly(Papers.State.ERASED, Papers.State.SHOWN);
+        assertAllIsLawful();
+    }
+
+    @Test
+    void whatAHouseholdsMeterToldIsAPersonalFieldOfTheCase_inNoVariable_andIsErasedWithIt() throws SQLException {
+        dispatch.open(OPERATOR, "look", Map.of("subject", "urn:ngsi-ld:Meter:dwelling"), "dwelling");
+        Job job = dispatch.take(Set.of(Dispatch.READ), LOCK, 9).getFirst();
+        String number = job.caseNumber();
+
+        dispatch.finish(job, Map.of("power", new Dispatch.Personal("1834.567")));
+
+        try (Connection tables = TrialDatabase.connect(node.where());
+                ResultSet variables = tables.createStatement().executeQuery("select NAME_ from ACT_RU_VARIABLE")) {
+            while (variables.next()) {
+                assertThat(variables.getString(1)).isNotEqualTo("power");
+            }
+        }
+        String task = engine.tasks().inbox(OPERATOR, number).getFirst().id();
+        engine.tasks().claim(OPERATOR, task);
+        assertThat(engine.tasks().open(OPERATOR, task).values().get("power")).hasToString("1834.567");
+        engine.tasks().complete(OPERATOR, task, Map.of());
+        assertThat(dispatch.accesses(OPERATOR, job.entity(), 9)).extracting(Access::attributes).containsExactly(List.of("power"));
+        String person = engine.erasures().persons(OFFICER, number).getFirst().id();
+        engine.erasures().confirm(OTHER_OFFICER, engine.erasures().request(OFFICER, number, person, Erasures.Ground.COURT_ORDER, true));
+        assertThat(engine.cases().view(OPERATOR, number).fields())
+                .extracting(Cases.Field::name, Cases.Field::state)
+                .containsExactly(tuple("power", Cases.Field.State.ERASED));
         assertAllIsLawful();
     }
 

@@ -24,7 +24,12 @@ public final class BatchTree {
     }
 
     public void add(Measurement reading) {
-        leaves.add(leaf(reading, leaves.size()));
+        add(leaf(reading, salt(leaves.size())));
+    }
+
+    /** A reading with a salt of its own, by its {@link #leaf}: the tree stays the same when both are forgotten. */
+    public void add(Hash leaf) {
+        leaves.add(leaf.bytes());
     }
 
     /** An event of another kind. Its leaf begins with a byte that no reading's line does. */
@@ -48,7 +53,12 @@ public final class BatchTree {
      * @throws IllegalArgumentException if another event is at this place
      */
     public String receipt(int place, Measurement reading, Receipt ofEntry) {
-        if (!Arrays.equals(leaves.get(place), leaf(reading, place))) {
+        return receipt(place, reading, salt(place), ofEntry);
+    }
+
+    /** The same of a reading with a salt of its own. */
+    public String receipt(int place, Measurement reading, Salt salt, Receipt ofEntry) {
+        if (!Arrays.equals(leaves.get(place), leaf(reading, salt).bytes())) {
             throw new IllegalArgumentException("another event is at place " + place);
         }
         List<Hash> path = new ArrayList<>();
@@ -61,12 +71,13 @@ public final class BatchTree {
                 from = split;
             }
         }
-        return new ReadingReceiptText(new ReadingLine(reading, salt(place)), place, path.reversed(), ofEntry.ofSide())
+        return new ReadingReceiptText(new ReadingLine(reading, salt), place, path.reversed(), ofEntry.ofSide())
                 .render();
     }
 
-    private byte[] leaf(Measurement reading, int place) {
-        return Rfc6962.leaf(new ReadingLine(reading, salt(place)).render().getBytes(StandardCharsets.UTF_8));
+    /** The leaf hash of a reading (RFC 9162 §2.1.1). */
+    public static Hash leaf(Measurement reading, Salt salt) {
+        return new Hash(Rfc6962.leaf(new ReadingLine(reading, salt).render().getBytes(StandardCharsets.UTF_8)));
     }
 
     private Salt salt(int place) {

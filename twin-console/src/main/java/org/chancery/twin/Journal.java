@@ -13,7 +13,8 @@ public interface Journal {
 
     /**
      * Commits events in this order, and returns once this node's {@link Mirror} shows them. Calls at the same time
-     * share an entry; up to 20,000 events of 4 MB in all stand in one, and so are committed all or none.
+     * share an entry; up to 20,000 events of 4 MB in all stand in one, and so are committed all or none. Readings
+     * of {@linkplain Mirror#isPersonal personal} devices are sealed under their households' keys, and followers get them so.
      *
      * @throws EngineException.NoQuorum unless this node leads a quorum; nothing was changed
      * @throws EngineException.DiskFull nothing was changed

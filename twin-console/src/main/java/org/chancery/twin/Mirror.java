@@ -44,7 +44,7 @@ public interface Mirror {
      * A file that proves a reading up to a checkpoint of the main ledger, for {@code chancery verify} and the page
      * {@code /verify}; empty until the main ledger tells of it, usually for less than a minute.
      *
-     * @throws EngineException.NotFound if there is no such reading
+     * @throws EngineException.NotFound if there is no such reading, or it was erased
      */
     Optional<Proof> proof(String device, String attribute, Instant at);
 

@@ -7,7 +7,9 @@ public enum Quality {
     DRIFTING(Verdict.SUSPECT),
     STUCK(Verdict.SUSPECT),
     CLOCK_SHIFTED(Verdict.REJECT),
-    IMPOSSIBLE(Verdict.REJECT);
+    IMPOSSIBLE(Verdict.REJECT),
+    /** A household's, and not rejected: more cannot be told without its key. */
+    SEALED(Verdict.SUSPECT);
 
     public enum Verdict {
         TRUST,

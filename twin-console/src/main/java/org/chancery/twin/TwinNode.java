@@ -48,7 +48,7 @@ public final class TwinNode implements Twin, AutoCloseable {
         ControlRoom room = engine.controlRoom();
         try {
             replica = own(Replica.start(
-                    config, engine.ledger().sides(), () -> engine.ledgers().add(ControlRoom.TWIN, Journal.LEDGER)));
+                    config, engine.ledger().sides(), room.households(), () -> engine.ledgers().add(ControlRoom.TWIN, Journal.LEDGER)));
             Mirror whole = replica.mirror();
             graph = own(new CityGraph(replica, mirror(ControlRoom.TWIN)));
             own(Registrar.start(room.dispatch()::grants, replica, whole));

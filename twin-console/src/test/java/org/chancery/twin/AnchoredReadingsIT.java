@@ -3,6 +3,11 @@ package org.chancery.twin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Erasures;
+import org.chancery.engine.Households;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -47,6 +52,7 @@ class AnchoredReadingsIT {
     private static final long SEED = Long.getLong("chancery.seed", System.nanoTime());
     private static final Instant BEGIN = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private static final SetClock CLOCK = new SetClock(BEGIN);
+    private static final Entity HOME = Entity.of(Terms.METER, "home").having(Terms.PERSONAL, true);
     private static final List<Reading> READINGS = new ArrayList<>();
 
     @TempDir
@@ -69,12 +75,14 @@ class AnchoredReadingsIT {
         leader = Replica.start(
                 new TwinConfig(folder.resolve("leader"), CLOCK),
                 engine.ledger().sides(),
+                engine.controlRoom().households(),
                 () -> engine.ledgers().add(ControlRoom.TWIN, Journal.LEDGER));
         Reading first = reading(DEVICES, BEGIN, 1);
-        append(List.of(first));
+        append(List.of(new Event.Described(HOME), first));
         second = Replica.start(
                 new TwinConfig(folder.resolve("second"), CLOCK),
                 quorum.ledger("voter-2").sides(),
+                engine.controlRoom().households(),
                 () -> {});
         CLOCK.set(BEGIN.plusSeconds(60));
         Until.holds("the minute before is anchored", () -> proof(leader, first).isPresent());
@@ -87,7 +95,9 @@ class AnchoredReadingsIT {
             while (READINGS.size() < from + DEVICES / 20) {
                 READINGS.add(reading(READINGS.size(), CLOCK.instant(), random.nextInt(100_000) / 100.0));
             }
-            append(READINGS.subList(from, READINGS.size()));
+            List<Reading> batch = new ArrayList<>(READINGS.subList(from, READINGS.size()));
+            batch.add(new Reading(HOME.id(), Terms.ENERGY, CLOCK.instant(), 1834.5 + part, part + 1, Quality.TRUSTED));
+            append(batch);
         }
         assertThat(proof(leader, READINGS.getFirst())).as("within the minute").isEmpty();
         CLOCK.set(BEGIN.plusSeconds(120));
@@ -107,10 +117,10 @@ class AnchoredReadingsIT {
     }
 
     /** The lead may move, above all in a group that has just begun. */
-    private static void append(List<Reading> readings) {
+    private static void append(List<? extends Event> events) {
         Until.holds("a leader takes them", () -> {
             try {
-                leader.append(readings);
+                leader.append(events);
                 return true;
             } catch (EngineException.NoQuorum | EngineException.UnknownOutcome notNow) {
                 return false;
@@ -163,6 +173,37 @@ class AnchoredReadingsIT {
                     .contains("The device " + reading.device() + " reported energy = " + reading.value() + " for ");
             assertThat(proof.text()).containsOnlyOnce("urn:ngsi-ld:");
         }
+    }
+
+    @Test
+    void aHouseholdsReadingIsProved_untilTwoOfficersEraseIt_andThenAllOthersOfItsEntryStillAre() throws IOException {
+        Instant at = READINGS.getFirst().at();
+        String own = leader.mirror().proof(HOME.id(), Terms.ENERGY, at).orElseThrow().text();
+        assertThat(verified(own, 0)).contains(HOME.id() + " reported energy = 1834.5 for ");
+
+        Households households = engine.controlRoom().households();
+        engine.controlRoom().devices().issue(holding(Role.ADMINISTRATOR, "admin"), List.of(HOME.id()), "");
+        String erasure = households.request(holding(Role.DATA_OFFICER, "one"), HOME.id(), 1, Erasures.Ground.PERSON_REQUEST);
+        households.confirm(holding(Role.DATA_OFFICER, "other"), erasure);
+
+        try (Replica anew = Replica.start(
+                new TwinConfig(folder.resolve("anew"), CLOCK), quorum.ledger("voter-3").sides(), households, () -> {})) {
+            Until.holds("it has read all", () -> !anew.mirror().now().reported(READINGS.getLast().device()).isEmpty());
+            for (Replica node : List.of(leader, anew)) {
+                assertThat(node.mirror().readings(HOME.id(), Terms.ENERGY, Instant.MIN, Instant.MAX, 99))
+                        .hasSize(20)
+                        .allMatch(reading -> reading.number().isEmpty());
+                assertThatThrownBy(() -> node.mirror().proof(HOME.id(), Terms.ENERGY, at))
+                        .isInstanceOf(EngineException.NotFound.class);
+                Until.holds("it has the anchor", () -> proof(node, READINGS.getFirst()).isPresent());
+                verified(proof(node, READINGS.getFirst()).orElseThrow().text(), 0);
+            }
+        }
+        verified(own, 0);
+    }
+
+    private static Actor holding(Role role, String person) {
+        return new Actor(person, "office", Set.of(role), Set.of());
     }
 
     @Test

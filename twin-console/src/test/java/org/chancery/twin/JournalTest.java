@@ -181,7 +181,7 @@ class JournalTest {
 
     @Test
     void anEntryOfALaterVersionStopsTheNodeRatherThanBeLeftOut() {
-        twin.ledger().put(new Entry(UUID.randomUUID(), "{\"twin\":2}".getBytes(StandardCharsets.UTF_8), new byte[0]));
+        twin.ledger().put(new Entry(UUID.randomUUID(), "{\"twin\":3}".getBytes(StandardCharsets.UTF_8), new byte[0]));
         Until.holds("it stops", () -> !twin.journal().isWritable());
         assertThatThrownBy(() -> twin.append(reading(1))).isInstanceOf(EngineException.NoQuorum.class);
     }

@@ -3,6 +3,7 @@ package org.chancery.twin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.EnumSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -127,7 +128,7 @@ class TimeTravelPropertyTest {
                 clock.instant().plusMillis(off),
                 random.nextInt(10_000) / 100.0,
                 readings.size(),
-                anyOf(List.of(Quality.values())));
+                anyOf(List.copyOf(EnumSet.complementOf(EnumSet.of(Quality.SEALED)))));
         readings.add(reading);
         return reading;
     }

@@ -35,9 +35,14 @@ public final class TrialLedger {
     private final Map<UUID, Committed> byId = new HashMap<>();
     private final List<Ledger.Follower> followers = new CopyOnWriteArrayList<>();
     private final List<Mishap> mishaps = new ArrayList<>();
+    private final TrialKeys keys = new TrialKeys();
     private Optional<String> leader = Optional.empty();
     private long term;
     private long read;
+
+    public TrialKeys keys() {
+        return keys;
+    }
 
     /** Empty for no quorum. */
     public synchronized void lead(Optional<String> node) {

@@ -38,7 +38,7 @@ public final class TrialTwin implements AutoCloseable {
     }
 
     private void open() {
-        replica = Replica.start(config, ledger.of(config.folder().toString()), () -> {}, tuning);
+        replica = Replica.start(config, ledger.of(config.folder().toString()), ledger.keys(), () -> {}, tuning);
     }
 
     /** Another node of the same journal, which does not lead. */

@@ -66,6 +66,6 @@ record ControlRoomDesks(
     }
 
     private Dispatch dispatch() {
-        return new DispatchDesk(config, shard, engine, transactions, models, PublicGround::inForm);
+        return new DispatchDesk(config, shard, engine, transactions, keys, models, PublicGround::inForm);
     }
 }

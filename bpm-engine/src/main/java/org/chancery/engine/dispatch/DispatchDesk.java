@@ -1,5 +1,6 @@
 package org.chancery.engine.dispatch;
 
+import org.chancery.ledger.PersonKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class DispatchDesk implements Dispatch {
             OwnShard shard,
             ProcessEngine engine,
             Transactions transactions,
+            PersonKeys keys,
             DeployedModels models,
             UnaryOperator<String> ground) {
         this.ground = ground;
@@ -50,6 +52,7 @@ public final class DispatchDesk implements Dispatch {
                 engine.getExternalTaskService(),
                 models.files(),
                 transactions,
+                keys,
                 ControlRoom.TWIN.personId() + "/" + config.nodeId(),
                 config.clock());
     }

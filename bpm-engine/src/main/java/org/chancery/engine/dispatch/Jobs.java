@@ -1,5 +1,8 @@
 package org.chancery.engine.dispatch;
 
+import org.chancery.ledger.PersonKeys;
+import org.chancery.engine.casefile.FieldTable;
+import org.chancery.engine.casefile.CasePersons;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.time.Clock;
@@ -32,7 +35,7 @@ import org.operaton.bpm.engine.externaltask.ExternalTaskQueryBuilder;
 import org.operaton.bpm.engine.externaltask.LockedExternalTask;
 
 /** The external tasks that the twin does, as a worker within the node. For any thread. */
-record Jobs(ExternalTaskService tasks, DeployedFiles files, Transactions transactions, String worker, Clock clock) {
+record Jobs(ExternalTaskService tasks, DeployedFiles files, Transactions transactions, PersonKeys keys, String worker, Clock clock) {
 
     private static final int ATTEMPTS = 3;
     private static final Duration AGAIN_AFTER = Duration.ofSeconds(10);
@@ -63,7 +66,18 @@ record Jobs(ExternalTaskService tasks, DeployedFiles files, Transactions transac
     }
 
     void finish(Job job, Map<String, Object> results) {
+        Map<String, Object> plain = new HashMap<>(results);
+        boolean personal = plain.values().removeIf(Dispatch.Personal.class::isInstance);
+        if (personal) { // making a key waits for a quorum of its own: before the transaction, then
+            String person = transactions.run(connection -> person(connection, job));
+            if (!keys.erased(person)) {
+                keys.create(person);
+            }
+        }
         asTwin(connection -> {
+            if (personal) {
+                seal(connection, job, results);
+            }
             if (job.topic().equals(Dispatch.READ)) {
                 tellAccess(connection, job, results.keySet());
             }
@@ -73,16 +87,33 @@ record Jobs(ExternalTaskService tasks, DeployedFiles files, Transactions transac
                         .filter(file -> file.isExOfficio() && !file.title().equals(place))
                         .ifPresent(file -> cases.title(file.number(), place));
             }
-            tasks.complete(job.id(), worker, variables(results));
+            tasks.complete(job.id(), worker, variables(plain));
             return job;
         });
     }
 
-    /** In the transaction that hands the values to the case: there is neither without the other. */
-    private void tellAccess(Connection connection, Job job, Set<String> read) {
-        CaseFile file = new CaseTable(connection)
+    private void seal(Connection connection, Job job, Map<String, Object> results) {
+        String person = person(connection, job);
+        keys.find(person).ifPresent(key -> results.forEach((field, value) -> {
+            if (value instanceof Dispatch.Personal it) {
+                new FieldTable(connection, keys).put(job.caseNumber(), field, person, key, it.text());
+            }
+        }));
+    }
+
+    private static String person(Connection connection, Job job) {
+        return CasePersons.of(file(connection, job)).applicant();
+    }
+
+    private static CaseFile file(Connection connection, Job job) {
+        return new CaseTable(connection)
                 .byNumber(job.caseNumber())
                 .orElseThrow(() -> new EngineException.NotFound("case", job.caseNumber()));
+    }
+
+    /** In the transaction that hands the values to the case: there is neither without the other. */
+    private void tellAccess(Connection connection, Job job, Set<String> read) {
+        CaseFile file = file(connection, job);
         Access access = new Access(
                 file.number(),
                 job.properties().get("purpose"),

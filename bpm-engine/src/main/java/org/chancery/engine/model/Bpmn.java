@@ -61,12 +61,16 @@ public final class Bpmn {
 
     /** The id of the BPMN element that an extension property stands in. */
     static String holderOf(Element property) {
+        return holder(property).map(holder -> holder.getAttribute("id")).orElse("");
+    }
+
+    static Optional<Element> holder(Element property) {
         Node node = property;
         while (node instanceof Element at && !MODEL.equals(at.getNamespaceURI())
                 || node instanceof Element extensions && is(extensions, "extensionElements")) {
             node = node.getParentNode();
         }
-        return node instanceof Element holder ? holder.getAttribute("id") : "";
+        return node instanceof Element holder ? Optional.of(holder) : Optional.empty();
     }
 
     /** The id of the element or of the nearest one around it, which is what an analyst sees on the diagram. */

@@ -2,6 +2,8 @@ package org.chancery.engine.model;
 
 import static org.chancery.engine.model.Rule.finding;
 
+import org.w3c.dom.Element;
+import org.chancery.engine.Dispatch;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
@@ -10,7 +12,7 @@ import org.chancery.engine.gate.PublicFacts;
 
 /**
  * What a worker outside, or another case, is given or may set stands in clear: neither who applied, nor a field that a
- * form keeps as personal.
+ * form keeps as personal. Only the step that reads the twin fills such a field: what it brings of a household is sealed.
  */
 final class WorkerVariableRule implements Rule {
 
@@ -29,9 +31,17 @@ final class WorkerVariableRule implements Rule {
                         .filter(at -> Bpmn.isExtension(at, "property") && CODES.containsKey(at.getAttribute("name")))
                         .flatMap(at -> PublicFacts.names(at.getAttribute("value")).stream()
                                 .filter(name -> FormSchema.RESERVED.contains(name)
-                                        || files.personal().contains(name))
+                                        || files.personal().contains(name) && !isReadFromTheTwin(at))
                                 .sorted()
                                 .map(name ->
                                         finding(file, at, CODES.get(at.getAttribute("name")), Map.of("name", name)))));
+    }
+
+    private static boolean isReadFromTheTwin(Element property) {
+        return property.getAttribute("name").equals(ProcessFile.WORKER_RESULTS)
+                && Bpmn.holder(property)
+                        .flatMap(task -> Bpmn.extension(task, "topic"))
+                        .filter(Dispatch.READ::equals)
+                        .isPresent();
     }
 }

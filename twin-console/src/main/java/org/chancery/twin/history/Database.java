@@ -29,7 +29,7 @@ final class Database implements AutoCloseable {
         T read(ResultSet row) throws SQLException;
     }
 
-    /** Its folder is for its owner alone: what households use is in it in clear. */
+    /** Its folder is for its owner alone: it has in clear what the ledger seals under the group's key. */
     Database(Path file) {
         SQLiteConfig config = new SQLiteConfig();
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);

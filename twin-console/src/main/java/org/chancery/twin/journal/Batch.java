@@ -34,7 +34,10 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
     /** Of all events before compression: well within what the ledger takes, even if they do not shrink. */
     static final int MAX_BYTES = 4 << 20;
 
-    private static final int VERSION = 1;
+    /** The newest. An entry bears the oldest that can hold it, so that older nodes read on as long as they can. */
+    private static final int VERSION = 2;
+
+    private static final int NOTHING_SEALED = 1;
     private static final Pattern OF_THE_TWIN = Pattern.compile("\\{.*\"twin\":([0-9]{1,9})}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -100,27 +103,34 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
         return tree().receipt(events().indexOf(reading), measurement(reading), ofEntry);
     }
 
+    /** The same of one that is sealed. */
+    public String receipt(Reading sealed, Sealed.Opened opened, Receipt ofEntry) {
+        return tree().receipt(events().indexOf(sealed), measurement(opened.reading()), opened.salt(), ofEntry);
+    }
+
     private byte[] publicPart() {
+        boolean sealed =
+                written.stream().anyMatch(one -> one.event() instanceof Reading it && it.value() instanceof Sealed);
         Head head = tree().head();
         return ("{\"at\":\"" + at + "\",\"events\":" + head.size() + ",\"root\":\""
-                        + head.root().base64() + "\",\"twin\":" + VERSION + "}")
+                        + head.root().base64() + "\",\"twin\":" + (sealed ? VERSION : NOTHING_SEALED) + "}")
                 .getBytes(StandardCharsets.UTF_8);
     }
 
     private BatchTree tree() {
         BatchTree tree = new BatchTree(seed);
         for (Written one : written) {
-            if (one.event() instanceof Reading reading) {
-                tree.add(measurement(reading));
-            } else {
-                tree.add(one.bytes());
+            switch (one.event()) {
+                case Reading it when it.value() instanceof Sealed value -> tree.add(value.leaf());
+                case Reading it -> tree.add(measurement(it));
+                default -> tree.add(one.bytes());
             }
         }
         return tree;
     }
 
     /** How a {@link Double} is written is laid down since Java 19: the shortest decimal that tells it from others. */
-    private static Measurement measurement(Reading it) {
+    static Measurement measurement(Reading it) {
         String quality = it.quality().name().toLowerCase(Locale.ROOT).replace('_', '-');
         return new Measurement(it.device(), it.attribute(), it.at(), it.value().toString(), it.sequence(), quality);
     }

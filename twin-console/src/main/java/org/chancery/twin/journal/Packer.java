@@ -11,6 +11,7 @@ import java.util.zip.Deflater;
 /** Writes values in few bytes, for an {@link Unpacker}. Not for several threads. */
 public final class Packer {
 
+    static final int SEALED = -1;
     static final int TEXT = 0;
     static final int DOUBLE = 1;
 
@@ -37,6 +38,9 @@ public final class Packer {
     public Packer value(Object value) {
         if (value instanceof String text) {
             return number(TEXT).text(text);
+        }
+        if (value instanceof Sealed it) {
+            return number(SEALED).number(it.tenancy()).bytes(it.leaf().bytes()).bytes(it.ciphertext());
         }
         if (!(value instanceof Double number) || !Double.isFinite(number)) {
             throw new IllegalArgumentException("a reading's value is a finite Double or a String");

@@ -1,5 +1,7 @@
 package org.chancery.twin.journal;
 
+import java.util.function.Predicate;
+import org.chancery.twin.Reading;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -40,6 +42,7 @@ public final class Scribe implements AutoCloseable {
     private record Part(List<Written> events, int bytes, CompletableFuture<Committed> answer) {}
 
     private final Supplier<Optional<Lead>> lead;
+    private final Predicate<String> personal;
     private final InstantSource clock;
     private final long pace;
     private final Deque<Part> waiting = new ArrayDeque<>();
@@ -47,9 +50,13 @@ public final class Scribe implements AutoCloseable {
     private long due;
     private volatile boolean closed;
 
-    /** @param pace least time from one entry to the next, in the long run */
-    public Scribe(Supplier<Optional<Lead>> lead, InstantSource clock, Duration pace) {
+    /**
+     * @param personal the devices whose readings it writes only {@link Sealed}
+     * @param pace least time from one entry to the next, in the long run
+     */
+    public Scribe(Supplier<Optional<Lead>> lead, Predicate<String> personal, InstantSource clock, Duration pace) {
         this.lead = lead;
+        this.personal = personal;
         this.clock = clock;
         this.pace = pace.toNanos();
         this.due = System.nanoTime() - BURST * this.pace;
@@ -155,6 +162,9 @@ public final class Scribe implements AutoCloseable {
 
     private Committed append(List<Written> events) {
         Lead now = lead.get().filter(any -> !closed).orElseThrow(() -> noQuorum("this node does not lead the twin"));
+        if (events.stream().map(Written::event).anyMatch(this::isExposed)) {
+            throw noQuorum("a device turned out to be personal while its reading waited");
+        }
         Ledger ledger = now.ledger();
         try {
             Entry entry = Batch.of(clock.instant(), events).seal(UUID.randomUUID(), ledger.cipher());
@@ -168,6 +178,11 @@ public final class Scribe implements AutoCloseable {
         } catch (LedgerException e) {
             throw ledger.disk().isLow() ? new EngineException.DiskFull(e) : new EngineException.NoQuorum(e);
         }
+    }
+
+    /** Its caller may have asked before this node had read all that the last leader wrote. */
+    private boolean isExposed(Event event) {
+        return event instanceof Reading it && !(it.value() instanceof Sealed) && personal.test(it.device());
     }
 
     /**

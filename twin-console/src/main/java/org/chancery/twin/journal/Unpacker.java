@@ -1,5 +1,6 @@
 package org.chancery.twin.journal;
 
+import org.chancery.ledger.Hash;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,6 +64,7 @@ public final class Unpacker {
     public Object value() {
         int kind = small();
         return switch (kind) {
+            case Packer.SEALED -> new Sealed(small(), new Hash(bytes()), bytes());
             case Packer.TEXT -> text();
             case Packer.DOUBLE -> Double.longBitsToDouble(number());
             default -> number() / Packer.SCALES[kind - Packer.DECIMAL];

@@ -60,6 +60,7 @@ final class Device {
             case DRIFTING -> count(Rule.DRIFTING, reading, changed);
             case STUCK -> count(Rule.STUCK, reading, changed);
             case IMPOSSIBLE -> count(Rule.IMPOSSIBLE, reading, changed);
+            case SEALED -> {} // that it was heard is all that a rule may know
             case CLOCK_SHIFTED -> {} // its fault is counted, whose time is the node's
         }
     }

@@ -51,7 +51,7 @@ final class Life {
                 if (last.value() instanceof String setting) {
                     set(device, last.attribute(), setting);
                 } else if (last.attribute().equals(Terms.ENERGY)) {
-                    mains.resume(device.id(), last.at(), (Double) last.value());
+                    last.number().ifPresent(kwh -> mains.resume(device.id(), last.at(), kwh));
                 }
             }
         }

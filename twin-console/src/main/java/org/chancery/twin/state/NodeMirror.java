@@ -1,5 +1,6 @@
 package org.chancery.twin.state;
 
+import org.chancery.twin.journal.Sealed;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.chancery.twin.history.History.Placed;
 import org.chancery.twin.journal.Batch;
 
 /** @param whole for the twin's own parts; otherwise nothing is told that a personal device has said or was told */
-record NodeMirror(Replay replay, SideLedgers sides, boolean whole, Predicate<String> shelves) implements Mirror {
+record NodeMirror(Replay replay, SideLedgers sides, Seals seals, boolean whole, Predicate<String> shelves) implements Mirror {
 
     /** What a node has still to read may say of any device that it is personal. */
     private boolean isWithheld(String id) {
@@ -32,13 +33,13 @@ record NodeMirror(Replay replay, SideLedgers sides, boolean whole, Predicate<Str
 
     @Override
     public State now() {
-        return new Shown(() -> replay.shown().city, this::isWithheld);
+        return new Shown(() -> replay.shown().city, this::isWithheld, seals);
     }
 
     @Override
     public State at(Instant moment) {
         State then = replay.ask(fold -> fold.past.at(moment, this::batch));
-        return new Shown(() -> then, this::isWithheld);
+        return new Shown(() -> then, this::isWithheld, seals);
     }
 
     private Batch batch(long entry) {
@@ -54,6 +55,8 @@ record NodeMirror(Replay replay, SideLedgers sides, boolean whole, Predicate<Str
     public List<Reading> readings(String device, String attribute, Instant from, Instant until, int most) {
         return placed(device, attribute, from, until, most).stream()
                 .map(Placed::reading)
+                .map(seals::opened)
+                .distinct() // one that came before its device was marked, and again after
                 .toList();
     }
 
@@ -99,10 +102,16 @@ record NodeMirror(Replay replay, SideLedgers sides, boolean whole, Predicate<Str
         Placed placed = placed(device, attribute, at, at.plusNanos(1), 1).stream()
                 .findFirst()
                 .orElseThrow(() -> new EngineException.NotFound("reading", device));
-        return replay.ask(fold -> sides.receipt(Journal.LEDGER, placed.entry()).map(receipt -> proof(placed, receipt)));
+        Optional<Sealed.Opened> opened = seals.open(placed.reading());
+        if (placed.reading().value() instanceof Sealed && opened.isEmpty()) {
+            throw new EngineException.NotFound("reading", device);
+        }
+        return replay.ask(
+                fold -> sides.receipt(Journal.LEDGER, placed.entry()).map(receipt -> proof(placed, opened, receipt)));
     }
 
-    private Proof proof(Placed placed, Receipt ofEntry) {
+    private Proof proof(Placed placed, Optional<Sealed.Opened> opened, Receipt ofEntry) {
+        Batch batch = batch(placed.entry());
         Reading reading = placed.reading();
         String device = reading.device().substring(reading.device().lastIndexOf(':') + 1);
         String name = (device + "-" + reading.attribute()).replaceAll("[^A-Za-z0-9_-]", "_");
@@ -111,6 +120,6 @@ record NodeMirror(Replay replay, SideLedgers sides, boolean whole, Predicate<Str
                 ofEntry.anchor(),
                 "reading-" + name.substring(0, Math.min(name.length(), 80)) + "-"
                         + reading.at().toEpochMilli() + ".receipt",
-                batch(placed.entry()).receipt(reading, ofEntry));
+                opened.map(it -> batch.receipt(reading, it, ofEntry)).orElseGet(() -> batch.receipt(reading, ofEntry)));
     }
 }

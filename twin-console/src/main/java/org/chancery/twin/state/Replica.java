@@ -1,5 +1,6 @@
 package org.chancery.twin.state;
 
+import org.chancery.engine.HouseholdKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,7 @@ public final class Replica implements Journal, AutoCloseable {
 
     private final List<Consumer<List<Event>>> followers = new CopyOnWriteArrayList<>();
     private final SideLedgers sides;
+    private final Seals seals;
     private final Runnable founding;
     private final Replay replay;
     private final Scribe scribe;
@@ -53,8 +55,8 @@ public final class Replica implements Journal, AutoCloseable {
     private Reign reign = new Reign(-1, 0);
     private volatile boolean refused;
 
-    public static Replica start(TwinConfig config, SideLedgers sides, Runnable founding) {
-        return start(config, sides, founding, Tuning.USUAL);
+    public static Replica start(TwinConfig config, SideLedgers sides, HouseholdKeys keys, Runnable founding) {
+        return start(config, sides, keys, founding, Tuning.USUAL);
     }
 
     /**
@@ -62,19 +64,20 @@ public final class Replica implements Journal, AutoCloseable {
      *
      * @param founding has the side ledger added; run again and again as long as there is none
      */
-    public static Replica start(TwinConfig config, SideLedgers sides, Runnable founding, Tuning tuning) {
-        Replica replica = new Replica(config, sides, founding, tuning);
+    public static Replica start(TwinConfig config, SideLedgers sides, HouseholdKeys keys, Runnable founding, Tuning tuning) {
+        Replica replica = new Replica(config, sides, keys, founding, tuning);
         Replay replay = replica.replay;
         replay.start();
         replay.await(() -> replica.refused || replay.hasSettled(), STARTING);
         return replica;
     }
 
-    private Replica(TwinConfig config, SideLedgers sides, Runnable founding, Tuning tuning) {
+    private Replica(TwinConfig config, SideLedgers sides, HouseholdKeys keys, Runnable founding, Tuning tuning) {
         this.sides = sides;
+        this.seals = new Seals(keys);
         this.founding = founding;
         replay = new Replay(config.folder(), tuning.chapterEvents(), this::find, this::tell);
-        scribe = new Scribe(this::lead, config.clock(), tuning.pace());
+        scribe = new Scribe(this::lead, this::isPersonal, config.clock(), tuning.pace());
     }
 
     private Optional<Ledger> find() {
@@ -114,6 +117,10 @@ public final class Replica implements Journal, AutoCloseable {
         }
     }
 
+    private boolean isPersonal(String device) {
+        return replay.shown().isPersonal(device);
+    }
+
     @Override
     public boolean isWritable() {
         return lead().isPresent();
@@ -125,7 +132,7 @@ public final class Replica implements Journal, AutoCloseable {
             throw new IllegalStateException("a follower would wait for itself");
         }
         if (!events.isEmpty()) {
-            Committed last = scribe.commit(events);
+            Committed last = scribe.commit(seals.sealed(events, this::isPersonal));
             replay.wake();
             if (!replay.await(() -> replay.told() > last.index(), SHOWING)) {
                 throw new EngineException.UnknownOutcome(last.id(), Replay.notCurrent());
@@ -153,7 +160,7 @@ public final class Replica implements Journal, AutoCloseable {
 
     /** With all that personal devices report: for the twin's own parts. */
     public Mirror mirror() {
-        return new NodeMirror(replay, sides, true, any -> true);
+        return new NodeMirror(replay, sides, seals, true, any -> true);
     }
 
     /** For a part that answers people, and itself decides what they see of its shelves. */
@@ -172,7 +179,7 @@ public final class Replica implements Journal, AutoCloseable {
         if (replay.isBehind() && !actor.equals(ControlRoom.TWIN)) {
             throw Replay.notCurrent();
         }
-        return new NodeMirror(replay, sides, false, shelves);
+        return new NodeMirror(replay, sides, seals, false, shelves);
     }
 
     @Override

@@ -11,7 +11,7 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.State;
 
 /** A state without what some devices report, and without their orders: one that is confirmed tells the same. */
-record Shown(Supplier<State> state, Predicate<String> withheld) implements State {
+record Shown(Supplier<State> state, Predicate<String> withheld, Seals seals) implements State {
 
     @Override
     public Optional<Entity> entity(String id) {
@@ -30,7 +30,7 @@ record Shown(Supplier<State> state, Predicate<String> withheld) implements State
 
     @Override
     public Map<String, Reading> reported(String id) {
-        return unlessWithheld(id, state.get().reported(id));
+        return seals.opened(unlessWithheld(id, state.get().reported(id)));
     }
 
     @Override

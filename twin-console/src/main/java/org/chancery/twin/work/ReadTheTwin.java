@@ -1,5 +1,6 @@
 package org.chancery.twin.work;
 
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,9 +14,10 @@ import org.chancery.twin.State;
 
 /**
  * The one way by which what a personal device reports leaves the twin: a step whose model names its purpose. The engine
- * records the access with the values. An attribute that the entity lacks, or whose reading is not trusted, is null.
- * Variables stand in clear, so a model that can do without the value asks for {@code energyQuality} instead of {@code
- * energy}: the name of the latest reading's {@link Quality}.
+ * records the access with the values. An attribute that the entity lacks, or whose reading is not trusted, is null. A model
+ * that can do without the value asks for {@code energyQuality} instead of {@code energy}: the name of the latest reading's
+ * {@link Quality}. Variables stand in clear, so of a household's device either becomes a {@linkplain Dispatch.Personal
+ * personal field} instead.
  */
 public record ReadTheTwin(Mirror mirror) implements Topic {
 
@@ -32,27 +34,33 @@ public record ReadTheTwin(Mirror mirror) implements Topic {
         Optional<Entity> entity = city.entity(job.entity());
         Map<String, Reading> reported = city.reported(job.entity());
         Map<String, Object> read = new HashMap<>();
-        for (String attribute :
-                job.properties().getOrDefault("workerResults", "").split("[,\\s]+")) {
-            if (!attribute.isEmpty()) {
-                read.put(
-                        attribute,
-                        Optional.ofNullable(reported.get(attribute))
-                                .filter(reading -> reading.quality() == Quality.TRUSTED)
-                                .map(Reading::value)
-                                .or(() -> entity.flatMap(it -> described(it, attribute)))
-                                .or(() -> quality(reported, attribute))
-                                .orElse(null));
+        for (String name : job.properties().getOrDefault("workerResults", "").split("[,\\s]+")) {
+            if (name.isEmpty()) {
+                continue;
             }
+            Reading reading = reported.getOrDefault(name, reported.get(name.replaceFirst(QUALITY + "$", "")));
+            Optional<Object> told = Optional.ofNullable(reading).flatMap(it -> told(it, name));
+            read.put(
+                    name,
+                    reading != null && mirror.isPersonal(job.entity())
+                            ? new Dispatch.Personal(told.map(ReadTheTwin::text).orElse(""))
+                            : told.or(() -> entity.flatMap(it -> described(it, name))).orElse(null));
         }
         return read;
     }
 
-    private static Optional<String> quality(Map<String, Reading> reported, String name) {
-        return Optional.of(name)
-                .filter(it -> it.endsWith(QUALITY))
-                .map(it -> reported.get(it.substring(0, it.length() - QUALITY.length())))
-                .map(reading -> reading.quality().name());
+    /** Its value, or its quality; nothing of one that was erased. */
+    private static Optional<Object> told(Reading reading, String name) {
+        if (name.equals(reading.attribute())) {
+            return Optional.of(reading.value()).filter(any -> reading.quality() == Quality.TRUSTED);
+        }
+        return Optional.of(reading.quality()).filter(it -> it != Quality.SEALED).map(Quality::name);
+    }
+
+    private static String text(Object value) {
+        return value instanceof Double number
+                ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+                : value.toString();
     }
 
     /** What fits into a variable: a plain value, or the first entity that it points to. */

@@ -121,7 +121,7 @@ class CityTopicsTest {
                 .doesNotContainKey("place");
         Map<String, String> asked = Map.of("workerInputs", "subject", "workerResults", "energyQuality");
         Job read = new Job("job", Dispatch.READ, "first", "step", Map.of("subject", meter.id()), asked);
-        assertThat(new ReadTheTwin(city.twin.mirror()).work(read)).isEqualTo(Map.of("energyQuality", "STUCK"));
+        assertThat(new ReadTheTwin(city.twin.mirror()).work(read)).isEqualTo(Map.of("energyQuality", new Dispatch.Personal("STUCK")));
     }
 
     @Test

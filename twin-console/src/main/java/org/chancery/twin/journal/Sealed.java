@@ -1,0 +1,129 @@
+package org.chancery.twin.journal;
+
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.chancery.engine.HouseholdKeys;
+import org.chancery.ledger.BatchTree;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.Salt;
+import org.chancery.twin.Quality;
+import org.chancery.twin.Reading;
+
+/**
+ * What stands for the value of a household's reading, in the journal and in all that is made of it (ADR 0056). The ciphertext
+ * is a random nonce of 12 bytes and AES-256-GCM (NIST SP 800-38D), under the key of the tenancy, of a random salt, the quality
+ * and the value, filled up so that all numbers are equally long.
+ *
+ * @param leaf of the reading in its batch's tree, which so can be computed without the key. It also binds the ciphertext to
+ *     device, attribute, time and sequence.
+ */
+public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
+
+    private static final int NONCE = 12;
+    private static final int TAG_BITS = 128;
+    private static final int BLOCK = 16;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** Written by their places here, since the length of a name would show: others may follow, none may move. */
+    private static final List<Quality> QUALITIES = List.of(
+            Quality.TRUSTED,
+            Quality.NEIGHBOURS_DISAGREE,
+            Quality.DRIFTING,
+            Quality.STUCK,
+            Quality.CLOCK_SHIFTED,
+            Quality.IMPOSSIBLE);
+
+    /** A reading as it was reported, and the salt of its leaf. */
+    public record Opened(Reading reading, Salt salt) {}
+
+    /**
+     * Whether it was rejected stays in sight: nodes make the present without any key.
+     *
+     * @throws IllegalArgumentException if it is not what its type says, or sealed already
+     */
+    public static Reading seal(Reading reported, HouseholdKeys.Key key) {
+        if (reported.value() instanceof Sealed || !QUALITIES.contains(reported.quality())) {
+            throw new IllegalArgumentException("a reading is sealed once");
+        }
+        Reading reading = (Reading) EventFormat.read(EventFormat.write(reported)); // as every node will read it
+        byte[] nonce = random(NONCE);
+        Salt salt = new Salt(random(Salt.LENGTH));
+        byte[] told = new Packer()
+                .number(QUALITIES.indexOf(reading.quality()))
+                .value(reading.value())
+                .packed();
+        byte[] plain = ByteBuffer.allocate(Salt.LENGTH + Math.ceilDiv(told.length, BLOCK) * BLOCK)
+                .put(salt.bytes())
+                .put(told)
+                .array();
+        byte[] ciphertext = Arrays.copyOf(nonce, NONCE + plain.length + TAG_BITS / Byte.SIZE);
+        try {
+            cipher(Cipher.ENCRYPT_MODE, key.secret(), nonce).doFinal(plain, 0, plain.length, ciphertext, NONCE);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has AES-GCM", e);
+        }
+        Sealed value = new Sealed(key.tenancy(), BatchTree.leaf(Batch.measurement(reading), salt), ciphertext);
+        boolean rejected = reading.quality().verdict() == Quality.Verdict.REJECT;
+        return with(reading, value, rejected ? reading.quality() : Quality.SEALED);
+    }
+
+    /**
+     * @param of the reading whose value this is
+     * @return empty under another key, and if it holds anything but what its leaf proves
+     */
+    public Optional<Opened> open(Reading of, byte[] key) {
+        try {
+            byte[] plain = cipher(Cipher.DECRYPT_MODE, key, ciphertext)
+                    .doFinal(ciphertext, NONCE, ciphertext.length - NONCE);
+            Salt salt = new Salt(Arrays.copyOf(plain, Salt.LENGTH));
+            Unpacker in = new Unpacker(Arrays.copyOfRange(plain, Salt.LENGTH, plain.length));
+            Quality quality = QUALITIES.get(in.small());
+            Reading reading = with(of, in.value(), quality);
+            return BatchTree.leaf(Batch.measurement(reading), salt).equals(leaf)
+                    ? Optional.of(new Opened(reading, salt))
+                    : Optional.empty();
+        } catch (GeneralSecurityException | RuntimeException notAsSealed) {
+            return Optional.empty();
+        }
+    }
+
+    /** @param nonce or what begins with it */
+    private static Cipher cipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE));
+        return cipher;
+    }
+
+    private static Reading with(Reading it, Object value, Quality quality) {
+        return new Reading(it.device(), it.attribute(), it.at(), value, it.sequence(), quality);
+    }
+
+    private static byte[] random(int length) {
+        byte[] bytes = new byte[length];
+        RANDOM.nextBytes(bytes);
+        return bytes;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Sealed it && leaf.equals(it.leaf);
+    }
+
+    @Override
+    public int hashCode() {
+        return leaf.hashCode();
+    }
+
+    /** The same of all, so that the history takes a reading that was sealed twice for one. */
+    @Override
+    public String toString() {
+        return "sealed";
+    }
+}
