@@ -1,5 +1,6 @@
 package org.chancery;
 
+import java.time.Clock;
 import org.chancery.console.clock.ClockPanels;
 import org.chancery.console.shell.LiveChanges;
 import org.chancery.console.shell.ModelTexts;
@@ -16,7 +17,7 @@ class ClockParts {
 
     @Bean
     ClockPanels clockPanels(
-            Engine engine, Texts texts, ModelTexts models, OfficeTime time, Refusals refusals, LiveChanges live) {
-        return new ClockPanels(engine.workplace().deadlines(), texts, models, time, refusals, live);
+            Engine engine, Texts texts, ModelTexts models, OfficeTime time, Refusals refusals, LiveChanges live, Clock clock) {
+        return new ClockPanels(engine.workplace().deadlines(), texts, models, time, refusals, live, clock);
     }
 }

@@ -30,15 +30,22 @@ public interface Alerts {
     /** Everything that happened to one, oldest first. */
     List<Step> steps(Actor actor, String id);
 
-    /** Somebody has seen it: it escalates no further. */
-    @Changes
-    void acknowledge(Actor operator, String id);
+    /**
+     * The standing alerts that ask for this person, the most urgent first; none for others than city operators. One that is
+     * escalated calls every other operator until any acknowledges it; one that is assigned calls its assignee until they
+     * do. One that is silenced calls nobody.
+     */
+    List<Call> calls(Actor actor);
 
-    /** @param person the id of a city operator */
+    /** Somebody has seen it: it escalates no further by itself. @param reason may be empty */
     @Changes
-    void assign(Actor operator, String id, String person);
+    void acknowledge(Actor operator, String id, String reason);
 
-    /** It becomes more urgent by one. @param reason names no person */
+    /** @param person the id of a city operator @param reason may be empty */
+    @Changes
+    void assign(Actor operator, String id, String person, String reason);
+
+    /** It becomes more urgent by one, and waits to be acknowledged anew. @param reason names no person */
     @Changes
     void escalate(Actor operator, String id, String reason);
 
@@ -129,4 +136,7 @@ public interface Alerts {
 
     /** @param what a transition such as {@code alert-raised}, whose words are the text {@code act.WHAT} @param by a person's id, or the twin's */
     record Step(String what, Instant at, String by, String reason) {}
+
+    /** @param why the escalation or assignment that calls */
+    record Call(String alert, Step why) {}
 }

@@ -53,9 +53,23 @@ public interface Dispatch {
     /** Those that were open at a moment, as they stood then. @param moment empty for now */
     List<CityCase> cases(Actor actor, Optional<Instant> moment);
 
-    /** @param tokens where it stands in the diagram of its definition */
+    /**
+     * @param tokens where it stands in the diagram of its definition
+     * @param due the earliest date that an open task has of its own; the case's limits have their supervisors
+     */
     record CityCase(
-            String number, String service, String definitionId, String subject, Instant started, List<String> tokens) {}
+            String number,
+            String service,
+            String definitionId,
+            String subject,
+            Instant started,
+            List<String> tokens,
+            Optional<Instant> due) {
+
+        public boolean isOverdue(Instant moment) {
+            return due.filter(moment::isAfter).isPresent();
+        }
+    }
 
     /**
      * Takes external tasks of these topics for the twin, on the node that leads; nothing is written if there are none.

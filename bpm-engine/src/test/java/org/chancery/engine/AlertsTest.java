@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.Alerts.Alert;
 import org.chancery.engine.Alerts.Breach;
@@ -87,10 +88,10 @@ class AlertsTest {
         Instant raised = TIME.instant();
         TIME.pass(Duration.ofSeconds(1));
         alerts.join(TWIN, id, List.of("urn:west", "urn:east"));
-        alerts.assign(WANG, id, "zhao");
+        alerts.assign(WANG, id, "zhao", WHY);
         alerts.escalate(ZHAO, id, WHY);
-        alerts.acknowledge(ZHAO, id);
-        alerts.acknowledge(WANG, id);
+        alerts.acknowledge(ZHAO, id, "");
+        alerts.acknowledge(WANG, id, "");
         Instant answered = TIME.instant();
         TIME.pass(Duration.ofSeconds(1));
         alerts.clear(TWIN, id, true);
@@ -100,7 +101,7 @@ class AlertsTest {
                 .containsExactly(
                         tuple("alert-raised", "twin", ""),
                         tuple("alert-joined", "twin", ""),
-                        tuple("alert-assigned", "wang", ""),
+                        tuple("alert-assigned", "wang", WHY),
                         tuple("alert-escalated", "zhao", WHY),
                         tuple("alert-acknowledged", "zhao", ""),
                         tuple("alert-cleared", "twin", ""));
@@ -115,7 +116,38 @@ class AlertsTest {
                 .extracting(Alert::state, Alert::priority, Alert::members, Alert::assignee)
                 .containsExactly(State.ACKNOWLEDGED, 2, List.of("urn:west", "urn:east"), Optional.of("zhao"));
         assertThat(at(id, TIME.instant())).isEmpty();
-        refused("alert.over", () -> alerts.acknowledge(WANG, id));
+        refused("alert.over", () -> alerts.acknowledge(WANG, id, ""));
+    }
+
+    @Test
+    void anAssignmentCallsItsAssigneeAndAnEscalationAllOthers_untilTheyAnswer() {
+        String id = alerts.raise(TWIN, breach("urn:calling", 4));
+        assertThat(called(id)).isEmpty();
+        alerts.assign(WANG, id, "zhao", "");
+        alerts.acknowledge(WANG, id, "");
+        assertThat(called(id)).containsExactly("zhao alert-assigned");
+        alerts.acknowledge(ZHAO, id, WHY);
+        assertThat(alerts.steps(WANG, id).getLast().reason()).isEqualTo(WHY);
+        alerts.assign(WANG, id, "wang", "");
+        assertThat(called(id)).isEmpty();
+
+        alerts.escalate(ZHAO, id, WHY);
+        assertThat(alerts.alert(WANG, id).state()).isEqualTo(State.RAISED);
+        assertThat(called(id)).containsExactly("wang alert-escalated");
+        alerts.silence(ZHAO, id, in(Duration.ofSeconds(1)), WHY);
+        assertThat(called(id)).isEmpty();
+        TIME.pass(Duration.ofSeconds(1));
+        assertThat(called(id)).containsExactly("wang alert-escalated");
+        alerts.acknowledge(WANG, id, "");
+        assertThat(called(id)).isEmpty();
+    }
+
+    private static List<String> called(String id) {
+        return Stream.of(WANG, ZHAO, AUDITOR)
+                .flatMap(person -> alerts.calls(person).stream()
+                        .filter(call -> call.alert().equals(id))
+                        .map(call -> person.personId() + " " + call.why().what()))
+                .toList();
     }
 
     @Test
@@ -125,10 +157,12 @@ class AlertsTest {
         refused("alert.twin-only", () -> alerts.raise(WANG, breach("urn:other", 4)));
         refused("alert.twin-only", () -> alerts.join(WANG, id, List.of("urn:east")));
         refused("alert.twin-only", () -> alerts.clear(WANG, id, true));
-        refused("alert.operators-only", () -> alerts.acknowledge(AUDITOR, id));
+        refused("alert.operators-only", () -> alerts.acknowledge(AUDITOR, id, ""));
         refused("alert.operators-only", () -> alerts.openCase(AUDITOR, id, WHY));
         refused("city.watchers-only", () -> alerts.standing(AMR_LI, Optional.empty()));
-        invalid("alert.no-operator", () -> alerts.assign(WANG, id, AMR_LI.personId()));
+        invalid("alert.no-operator", () -> alerts.assign(WANG, id, AMR_LI.personId(), ""));
+        invalid("deviation.ground-number", () -> alerts.assign(WANG, id, "zhao", "Call him on 13800138000"));
+        invalid("deviation.ground-number", () -> alerts.acknowledge(WANG, id, "Call him on 13800138000"));
         invalid("deviation.ground-number", () -> alerts.escalate(WANG, id, "Call him on 13800138000"));
         invalid("alert.silence-end", () -> alerts.silence(WANG, id, in(Duration.ofDays(8)), WHY));
         assertThat(alerts.steps(WANG, id)).hasSize(1);
@@ -170,7 +204,7 @@ class AlertsTest {
     @Test
     void anAlertThatOutlivesItsCaseGetsAnother_fromTheTwinEverLater_fromAnOperatorAtOnce() {
         String id = alerts.raise(TWIN, breach("urn:lasting", 4));
-        alerts.acknowledge(WANG, id);
+        alerts.acknowledge(WANG, id, "");
         alerts.openCase(TWIN, id, "");
         for (int minutes : List.of(15, 30)) {
             assertThat(alerts.alert(WANG, id).nextCase()).isEmpty();
@@ -197,7 +231,7 @@ class AlertsTest {
     void timeEscalatesWhatNobodyHasAcknowledgedOrSilenced() throws InterruptedException {
         String seen = alerts.raise(TWIN, breach("urn:seen", 2));
         String flapping = alerts.raise(TWIN, breach("urn:silenced", 2));
-        alerts.acknowledge(WANG, seen);
+        alerts.acknowledge(WANG, seen, "");
         alerts.silence(WANG, flapping, in(Duration.ofHours(1)), WHY);
         alerts.clear(TWIN, flapping, true);
         String silenced = alerts.raise(TWIN, breach("urn:silenced", 2));
@@ -213,6 +247,7 @@ class AlertsTest {
                         tuple(ignored, 1, State.RAISED),
                         tuple(seen, 2, State.ACKNOWLEDGED),
                         tuple(silenced, 2, State.SILENCED));
+        assertThat(called(ignored)).containsExactly("wang alert-overdue", "zhao alert-overdue");
 
         TIME.pass(Duration.ofMinutes(45));
         assertThat(alerts.alert(WANG, silenced).state()).isEqualTo(State.RAISED);

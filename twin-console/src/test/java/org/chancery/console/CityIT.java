@@ -10,48 +10,36 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.SelectOption;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.chancery.console.access.Accounts;
 import org.chancery.console.shell.OfficeTime;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Alerts;
-import org.chancery.engine.Alerts.Alert;
 import org.chancery.engine.ControlRoom;
 import org.chancery.twin.Entity;
 import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.Terms;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The operations room over a {@link StagedCity}. With {@code -Dchancery.sensors=10000} it prints first paint and frames a
- * second; with {@code -Dchancery.pictures=all} it leaves pictures of laptop, wall and phone in {@code target/screens}.
- */
+/** What the operations room does. {@link CityPicturesIT} shows how it looks, {@link CityFramesIT} how fast it draws. */
 @TestMethodOrder(MethodOrderer.MethodName.class)
-class CityIT {
+class CityIT extends StagedRoom {
 
-    private static final String SENSORS = "chancery.sensors";
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final Duration PATIENCE = Duration.ofMillis((long) Patiently.MILLIS);
 
     /** Drags the map by sixty pixels, and tells what was amiss. */
     private static final String DRAG = """
@@ -69,63 +57,12 @@ class CityIT {
               }
               const sketched = canvas.width, { x } = map.project(held);
               mouse('mouseup', 360, 0);
-              await frame();
+              for (const end = Date.now() + 30_000; canvas.width < full && Date.now() < end; ) await frame();
               return sketched < full && Math.abs(x - 360) < 2 && canvas.width === full
                   ? '' : `${full}, ${sketched} and ${canvas.width} pixels wide; at ${x}`;
             }""";
 
-    @TempDir
-    static Path data;
-
-    private static Office office;
-    private static StagedCity city;
-    private static Instant calm;
-    private static Alert jam;
     private static Page desk;
-
-    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
-    private final List<Page> opened = new ArrayList<>();
-
-    @BeforeAll
-    static void aCalmHalfHourAndThenAJam() {
-        office = Office.withCity(StagedCity.Parts.class, data);
-        city = new StagedCity(office);
-        city.report(10, 0);
-        calm = city.now().plusSeconds(30).truncatedTo(ChronoUnit.SECONDS);
-        city.pass(Duration.ofMinutes(10));
-        city.report(9, 1);
-        jam = await().atMost(PATIENCE)
-                .until(
-                        () -> standing("congestion")
-                                .filter(alert -> alert.caseNumber().isPresent()),
-                        Optional::isPresent)
-                .orElseThrow();
-    }
-
-    private static Optional<Alert> standing(String rule) {
-        return city.room().alerts().standing(ControlRoom.TWIN, Optional.empty()).stream()
-                .filter(alert -> alert.rule().equals(rule))
-                .findFirst();
-    }
-
-    @AfterAll
-    static void close() {
-        office.close();
-    }
-
-    @BeforeEach
-    void theJamGoesOn() {
-        city.report(0, 1);
-    }
-
-    @AfterEach
-    void nothingToMend() {
-        opened.forEach(page -> page.context().close());
-        List<String> complaints = List.copyOf(office.complaints);
-        office.complaints.clear();
-        assertThat(gallery.findings()).isEmpty();
-        assertThat(complaints).isEmpty();
-    }
 
     @Test
     void withoutWebGlAndByKeysAlone_fromADistrictToTheProofOfAReading() {
@@ -242,12 +179,20 @@ class CityIT {
                         new Alerts.Breach("complaint", meter, List.of(meter), 3, 1, 0, jam.evidence(), "iot", meter));
         page.locator(".city-panel [data-alert='" + id + "']").press("Enter");
 
-        Locator done = page.locator(".city-acts .notice-done");
-        Patiently.until(page, () -> page.locator("#city-act-acknowledge").press("Enter"), done);
+        act(page, "acknowledge", () -> {});
         assertThat(page.locator(".city-panel .city-tags")).containsText("Acknowledged");
         assertThat(page.locator("#city-act-acknowledge")).hasCount(0);
         act(page, "assign", () -> page.locator("#city-person").selectOption(new SelectOption().setLabel("Song Yan")));
         assertThat(page.locator(".city-panel")).containsText(Pattern.compile("Assigned to\\s*Song Yan"));
+        Actor song = office.part(Accounts.class).byName("city").orElseThrow().actor();
+        Actor ye = office.part(Accounts.class).byName("city2").orElseThrow().actor();
+        city.room().alerts().assign(song, id, ye.personId(), "It is in your district");
+        assertThat(page.locator("#city-calls")).containsText("Needs you");
+        assertThat(page.locator(".city-panel"))
+                .containsText(Pattern.compile("Assigned to you by Song Yan\\s*It is in your district"));
+        act(page, "acknowledge", () -> page.locator("#city-reason").fill("I am on my way there"));
+        assertThat(page.locator(".city-step").last()).containsText(Pattern.compile("Ye Lan.*on my way"));
+        assertThat(page.locator(".city-panel .city-tags")).not().containsText("Assigned to you");
         act(page, "escalate", () -> page.locator("#city-reason").fill("It is the third this week"));
         assertThat(page.locator(".city-step").last()).containsText(Pattern.compile("Ye Lan.*the third this week"));
         act(page, "open", () -> page.locator("#city-reason").fill("Somebody has to look at it"));
@@ -341,65 +286,24 @@ class CityIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = SENSORS, matches = "\\d+")
-    void yieldsTimesOfFirstPaintAndFramesWhilePanning() { // last by its name, for the city stays large
-        leaveTheDesk();
-        city.grow(Integer.getInteger(SENSORS));
-        Page page = person("auditor", "en");
-        for (String query : List.of("layer=traffic", "layer=energy")) {
-            city.report(0, 1);
-            page.navigate("city?" + query);
-            assertThat(page.locator("city-stage")).hasAttribute("data-state", "drawn");
-            System.out.printf("city, %s sensors, %s: %s%n", System.getProperty(SENSORS), query, page.evaluate("""
-                    async () => {
-                      const at = (name) => Math.round(performance.getEntriesByName(name)[0].startTime);
-                      const { map } = document.querySelector('city-stage').city;
-                      let frames = 0;
-                      map.on('render', () => frames++);
-                      const begun = performance.now();
-                      for (const by of [[250, 0], [-250, 150], [0, -150]]) {
-                        map.panBy(by, { duration: 2000, essential: true }); // also where motion is reduced
-                        await new Promise((done) => setTimeout(done, 2000));
-                      }
-                      const rate = (1000 * frames / (performance.now() - begun)).toFixed(1);
-                      const gl = map.getCanvas().getContext('webgl2');
-                      const renderer = gl.getParameter(gl.getExtension('WEBGL_debug_renderer_info').UNMASKED_RENDERER_WEBGL);
-                      return `first paint ${at('first-contentful-paint')} ms, map ${at('city-drawn')} ms, ${rate} frames/s on ${renderer}`;
-                    }"""));
-        }
-    }
+    void yellowSmogWaitsTwoHoursForItsSignature_andThenOperatorsAreCalled() { // last by its name, for log-ins end
+        String number = smog().number();
+        Page officer = person("environment", "en");
+        assertThat(officer.locator(".task-due")).containsText("Due today: 19:");
+        officer.locator(".task-name").click();
+        assertThat(officer.locator(".clock-line")).containsText(Pattern.compile("On time\\s*1 h 5\\d min left"));
+        officer.close();
 
-    @Test
-    @EnabledIfSystemProperty(named = "chancery.pictures", matches = "all")
-    void yieldsPicturesOfLaptopWallAndPhone() {
-        leaveTheDesk();
-        for (String language : List.of("zh-CN", "en")) {
-            Page page = person("city", language);
-            city.report(0, 1);
-            for (List<Integer> size : List.of(List.of(1280, 800), List.of(390, 1600), List.of(3840, 2160))) {
-                page.setViewportSize(size.get(0), size.get(1));
-                go(page, size.getFirst() > 1280 ? "city?view=wall" : "city");
-                assertThat(page.locator(".city-board"))
-                        .hasAttribute("data-view", size.getFirst() > 1280 ? "wall" : "map");
-                assertThat(page.locator("city-stage")).hasAttribute("data-state", "drawn");
-                for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
-                    page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-                    page.evaluate(
-                            "async () => { const { city } = document.querySelector('city-stage'); await new Promise(requestAnimationFrame); city.map.triggerRepaint(); await city.map.once('idle'); }");
-                    gallery.picture(page, "city-" + language + "-" + size.getFirst() + "-" + scheme);
-                }
-            }
-            page.setViewportSize(1280, 800);
-            go(page, "city?view=table&alert=" + jam.id());
-            assertThat(page.locator("#city-evidence svg")).isVisible();
-            gallery.look(page, "city-alert", language);
-            page.close();
-        }
-    }
-
-    private Page person(String name, String language) {
-        opened.add(office.person(name, language, ColorScheme.LIGHT, 1280, 800));
-        return opened.getLast();
+        Optional.ofNullable(desk).ifPresent(Page::close);
+        city.pass(Duration.ofHours(2));
+        city.report(0, 1);
+        Page page = withoutWebGl();
+        opened.add(page);
+        assertThat(page.locator("#city-calls")).containsText("Needs you");
+        assertThat(page.locator("#city-figure-cases")).containsText("1 overdue");
+        assertThat(page.locator("#city-cases [data-case]").first())
+                .hasAttribute("data-case", number);
+        assertThat(page.locator("#city-cases [data-case]").first()).containsText("Overdue since 19:");
     }
 
     /** An operator's browser without WebGL, which stays open: to load the console and to draw cost more than all else. */
@@ -409,22 +313,6 @@ class CityIT {
         }
         go(desk, address);
         return desk;
-    }
-
-    private static void leaveTheDesk() {
-        office.leave();
-        desk = null;
-    }
-
-    /** As by a link, without loading the page anew. */
-    private static void go(Page page, String address) {
-        page.locator(".screen h1").first().evaluate("""
-                (heading, href) => {
-                  const link = heading.appendChild(Object.assign(document.createElement('a'), { href }));
-                  link.click();
-                  link.remove();
-                }""", address);
-        page.waitForURL(url -> URLDecoder.decode(url, StandardCharsets.UTF_8).endsWith("/" + address));
     }
 
     private static Page withoutWebGl() {

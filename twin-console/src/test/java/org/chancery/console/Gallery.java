@@ -37,6 +37,7 @@ final class Gallery {
     private static final List<String> ENTERED = List.of(
             FiledCase.COMPANY,
             "示范路88号",
+            "古渡区 / Old Ferry",
             "李云杉",
             "王经办",
             "天山示范投资有限公司",

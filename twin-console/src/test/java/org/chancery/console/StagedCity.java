@@ -215,6 +215,22 @@ final class StagedCity {
         };
     }
 
+    /** The stations of a district hand in two days of bad air, hour by hour. */
+    void smog(String district) {
+        Instant now = now();
+        append(ofType(Terms.AIR_STATION)
+                .filter(station -> station.links(Terms.IN_DISTRICT).contains(district))
+                .flatMap(station -> IntStream.iterate(48, hours -> hours > 0, hours -> hours - 1)
+                        .mapToObj(hours -> new Reading(
+                                station.id(),
+                                Terms.AQI,
+                                now.minus(Duration.ofHours(hours)).plus(MINUTE),
+                                290.0 - hours,
+                                ++sequence,
+                                Quality.TRUSTED)))
+                .toList());
+    }
+
     /** A device tells the same value for so many minutes, and is not believed. */
     void stick(String device, int minutes) {
         Instant now = now();

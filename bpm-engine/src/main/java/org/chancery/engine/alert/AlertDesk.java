@@ -86,8 +86,20 @@ public final class AlertDesk implements Alerts {
     @Override
     public List<Step> steps(Actor actor, String id) {
         ControlRoom.mayWatch(actor);
-        return course(id).entries().stream()
-                .map(entry -> new Step(entry.kind().type(), entry.at(), entry.by(), entry.reason()))
+        return course(id).entries().stream().map(Course.Entry::step).toList();
+    }
+
+    @Override
+    public List<Call> calls(Actor actor) {
+        if (!actor.is(Actor.Role.CITY_OPERATOR)) {
+            return List.of();
+        }
+        Instant now = clock.instant();
+        return standing(Optional.empty()).stream()
+                .filter(course -> course.silence(now).isEmpty())
+                .flatMap(course -> course.calling(actor.personId()).map(why -> Map.entry(course.at(now), why)).stream())
+                .sorted(Map.Entry.comparingByKey(MOST_URGENT))
+                .map(call -> new Call(call.getKey().id(), call.getValue().step()))
                 .toList();
     }
 
@@ -152,18 +164,23 @@ public final class AlertDesk implements Alerts {
     }
 
     @Override
-    public void acknowledge(Actor operator, String id) {
+    public void acknowledge(Actor operator, String id, String reason) {
         requireOperator(operator);
+        String said = optional(reason);
         whileStanding(operator, id, (pen, course) -> {
-            if (course.last(Kind.ACKNOWLEDGED).isEmpty()) {
-                pen.write(Kind.ACKNOWLEDGED, "");
+            if (!course.isAcknowledged() || course.calling(operator.personId()).isPresent()) {
+                pen.write(Kind.ACKNOWLEDGED, said);
+            } else if (!said.isEmpty()) { // a colleague was faster, but what was written is not lost
+                requireRoom(course);
+                pen.write(Kind.ACKNOWLEDGED, said);
             }
         });
     }
 
     @Override
-    public void assign(Actor operator, String id, String person) {
+    public void assign(Actor operator, String id, String person, String reason) {
         requireOperator(operator);
+        String said = optional(reason);
         whileStanding(operator, id, (pen, course) -> {
             requireRoom(course);
             if (!person.equals(operator.personId())
@@ -173,10 +190,14 @@ public final class AlertDesk implements Alerts {
                             .isEmpty()) {
                 throw invalid("person", "alert.no-operator", Map.of());
             }
-            if (!course.at(pen.now()).assignee().equals(Optional.of(person))) {
-                pen.write(Kind.ASSIGNED, "", person, told -> told.naming("to", person));
+            if (!course.at(pen.now()).assignee().equals(Optional.of(person)) || !said.isEmpty()) {
+                pen.write(Kind.ASSIGNED, said, person, told -> told.naming("to", person));
             }
         });
+    }
+
+    private String optional(String reason) {
+        return reason.isBlank() ? "" : ground.apply(reason);
     }
 
     @Override

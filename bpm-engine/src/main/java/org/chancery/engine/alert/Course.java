@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.engine.Alerts;
 import org.chancery.engine.Alerts.Alert;
 import org.chancery.engine.Alerts.Breach;
 import org.chancery.engine.Alerts.State;
+import org.chancery.engine.Alerts.Step;
 
 /**
  * An alert with its steps up to some moment, the first of which raised it.
@@ -28,7 +30,12 @@ record Course(String id, Breach breach, List<Entry> entries, Map<String, Instant
     private static final int MOST_DOUBLINGS = 4;
 
     /** @param detail the assignee, the end of a silence or the number of the case; otherwise empty */
-    record Entry(Kind kind, Instant at, String by, String reason, String detail) {}
+    record Entry(Kind kind, Instant at, String by, String reason, String detail) {
+
+        Step step() {
+            return new Step(kind.type(), at, by, reason);
+        }
+    }
 
     Alert at(Instant moment) {
         return new Alert(
@@ -56,7 +63,27 @@ record Course(String id, Breach breach, List<Entry> entries, Map<String, Instant
         if (silence(moment).isPresent()) {
             return State.SILENCED;
         }
-        return last(Kind.ACKNOWLEDGED).isPresent() ? State.ACKNOWLEDGED : State.RAISED;
+        return isAcknowledged() ? State.ACKNOWLEDGED : State.RAISED;
+    }
+
+    /** Since it was last escalated. */
+    boolean isAcknowledged() {
+        return last(Kind.ACKNOWLEDGED, Kind.ESCALATED)
+                .filter(entry -> entry.kind() == Kind.ACKNOWLEDGED)
+                .isPresent();
+    }
+
+    /** The step that asks for this operator, silence aside; see {@link Alerts#calls}. */
+    Optional<Entry> calling(String person) {
+        Optional<Entry> assigned = last(Kind.ASSIGNED)
+                .filter(entry -> entry.detail().equals(person))
+                .filter(entry -> entries.subList(entries.lastIndexOf(entry), entries.size()).stream()
+                        .noneMatch(later ->
+                                later.kind() == Kind.ACKNOWLEDGED && later.by().equals(person)));
+        Optional<Entry> escalated = last(Kind.ESCALATED, Kind.OVERDUE).filter(entry -> !isAcknowledged());
+        return Stream.concat(assigned.stream(), escalated.stream())
+                .filter(entry -> !entry.by().equals(person))
+                .findFirst();
     }
 
     int priority() {

@@ -2,8 +2,11 @@ package org.chancery.engine.dispatch;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +35,14 @@ record CityCases(Connection connection) {
         return new CaseTable(connection).byIdempotencyKey(hashed(key)).map(CaseFile::number);
     }
 
-    private record Visit(String root, String id, String parent, String element, Timestamp began, Timestamp ended) {}
+    private record Visit(
+            String root,
+            String id,
+            String parent,
+            String element,
+            Timestamp began,
+            Timestamp ended,
+            Optional<Instant> due) {}
 
     /** Two questions, however many they are. @param moment empty for now */
     List<CityCase> openAt(Optional<Instant> moment) {
@@ -40,8 +50,10 @@ record CityCases(Connection connection) {
         String open = " where c.APPLICANT_ = ? and c.STARTED_AT_ <= ? and (c.ENDED_AT_ is null or c.ENDED_AT_ > ?)";
         Map<String, List<Visit>> visits = Sql.ask(
                         connection,
-                        "select c.ROOT_ID_, v.ID_, v.PARENT_ACT_INST_ID_, v.ACT_ID_, v.START_TIME_, v.END_TIME_"
-                                + " from CH_CASE c join ACT_HI_ACTINST v on v.PROC_INST_ID_ = c.ROOT_ID_" + open
+                        "select c.ROOT_ID_, v.ID_, v.PARENT_ACT_INST_ID_, v.ACT_ID_, v.START_TIME_, v.END_TIME_,"
+                                + " t.DUE_DATE_, c.PROMISED_AT_, c.STATUTORY_AT_"
+                                + " from CH_CASE c join ACT_HI_ACTINST v on v.PROC_INST_ID_ = c.ROOT_ID_"
+                                + " left join ACT_HI_TASKINST t on t.ID_ = v.TASK_ID_" + open
                                 + (moment.isEmpty() ? " and v.END_TIME_ is null" : ""),
                         row -> new Visit(
                                 row.getString(1),
@@ -49,7 +61,8 @@ record CityCases(Connection connection) {
                                 row.getString(3),
                                 row.getString(4),
                                 row.getTimestamp(5),
-                                row.getTimestamp(6)),
+                                row.getTimestamp(6),
+                                ownDate(row)),
                         TWIN,
                         at,
                         at)
@@ -67,10 +80,20 @@ record CityCases(Connection connection) {
                         row.getString(3),
                         row.getString(4),
                         Instant.ofEpochMilli(row.getLong(5)),
-                        tokens(visits.getOrDefault(row.getString(6), List.of()))),
+                        tokens(visits.getOrDefault(row.getString(6), List.of())),
+                        visits.getOrDefault(row.getString(6), List.of()).stream()
+                                .flatMap(visit -> visit.due().stream())
+                                .min(Comparator.naturalOrder())),
                 TWIN,
                 at,
                 at);
+    }
+
+    private static Optional<Instant> ownDate(ResultSet row) throws SQLException {
+        List<Long> limits = List.of(row.getLong("PROMISED_AT_"), row.getLong("STATUTORY_AT_"));
+        return Optional.ofNullable(row.getTimestamp("DUE_DATE_"))
+                .filter(due -> !limits.contains(due.getTime()))
+                .map(Timestamp::toInstant);
     }
 
     /** Of the visits that were under way, those that enclosed no other. */

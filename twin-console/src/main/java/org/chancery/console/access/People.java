@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.chancery.engine.ControlRoom;
 
 /**
  * Names to show for the pseudonyms that the engine and the ledger hold. An account outlives the erasure of its person,
@@ -30,6 +31,9 @@ public final class People {
 
     /** Key of the text that stands where there is no name. */
     public String unnamed(String personId) {
+        if (personId.equals(ControlRoom.TWIN.personId())) {
+            return "person.twin";
+        }
         return erased.test(personId) ? "person.erased" : "person.unnamed";
     }
 

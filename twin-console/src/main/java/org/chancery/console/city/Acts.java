@@ -25,7 +25,7 @@ class Acts extends Div {
     /** @param key of its texts @param form made when it is pressed */
     record Act(String key, Supplier<Form> form) {}
 
-    /** @param fields all have to be filled; with none it is done at once */
+    /** @param fields all have to be filled, but for a {@link #remark} */
     record Form(List<Field> fields, Runnable deed) {}
 
     private final transient Room room;
@@ -58,17 +58,15 @@ class Acts extends Div {
         for (int i = 0; i < acts.size(); i++) {
             int place = i;
             String key = acts.get(i).key();
-            buttons.add(press("city-act-" + key, "city.act." + key, () -> begin(offered.get(place))));
+            NativeButton button = press("city-act-" + key, "city.act." + key, () -> begin(offered.get(place)));
+            button.setClassName("primary", key.equals("acknowledge"));
+            buttons.add(button);
         }
     }
 
     private void begin(Act act) {
         Form asked = act.form().get();
         outcome.removeAll();
-        if (asked.fields().isEmpty()) {
-            finish(act, asked);
-            return;
-        }
         NativeButton confirm = press("city-confirm", "city.act." + act.key(), () -> finish(act, asked));
         confirm.addClassName("primary");
         NativeButton cancel = press("city-cancel", "city.act.cancel", () -> {
@@ -85,12 +83,8 @@ class Acts extends Div {
 
     private void finish(Act act, Form filled) {
         outcome.removeAll();
-        filled.fields()
-                .forEach(field -> field.control()
-                        .setAttribute("aria-invalid", "" + field.value().isEmpty()));
-        Optional<Field> empty = filled.fields().stream()
-                .filter(field -> field.value().isEmpty())
-                .findFirst();
+        filled.fields().forEach(field -> field.control().setAttribute("aria-invalid", "" + isMissing(field)));
+        Optional<Field> empty = filled.fields().stream().filter(Acts::isMissing).findFirst();
         if (empty.isPresent()) {
             outcome.add(new Notice(Notice.Kind.PROBLEM, room.words().t("city.act.unfilled"), ""));
             empty.get().control().executeJs("this.focus()");
@@ -109,6 +103,10 @@ class Acts extends Div {
         room.changed().run();
     }
 
+    private static boolean isMissing(Field field) {
+        return field.value().isEmpty() && !"false".equals(field.control().getAttribute("aria-required"));
+    }
+
     private void close() {
         form.removeAll();
         buttons.setVisible(true);
@@ -123,8 +121,19 @@ class Acts extends Div {
 
     /** @param text what stands in it at first */
     static Field reason(Words words, String text) {
+        return ground(words, "city.act.reason", text);
+    }
+
+    /** A reason that may be left out. */
+    static Field remark(Words words) {
+        Field remark = ground(words, "city.act.reason.optional", "");
+        remark.control().setAttribute("aria-required", "false");
+        return remark;
+    }
+
+    private static Field ground(Words words, String label, String text) {
         String hint = words.t("city.act.reason.hint", Seals.SHORTEST_GROUND, Seals.LONGEST_GROUND);
-        return Field.ground("city-reason", words.t("city.act.reason"), hint, text, typed -> {});
+        return Field.ground("city-reason", words.t(label), hint, text, typed -> {});
     }
 
     /**

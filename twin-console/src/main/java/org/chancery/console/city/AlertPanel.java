@@ -53,9 +53,14 @@ class AlertPanel extends Panel {
         head(sight, sight.words().rule(alert), district(sight, alert.subject()), alert.subject());
         evidence.show(sight, room.mirror(), alert);
         facts.show(
-                Sight.box("city-tags", sight.priority(alert), Sight.span("tag", sight.state(alert))),
+                Sight.box("city-tags", sight.priority(alert), Sight.span("tag", sight.state(alert)), sight.call(alert)),
+                sight.scene()
+                        .call(alert)
+                        .filter(why -> !why.reason().isEmpty())
+                        .map(why -> Sight.box("inset", new Text(why.reason())))
+                        .orElseGet(Div::new),
                 facts(sight, alert));
-        acts.offer(room.offersActs(sight) && alert.state() != Alerts.State.CLEARED ? acts(alert) : List.of());
+        acts.offer(room.offersActs(sight) && alert.state() != Alerts.State.CLEARED ? acts(sight, alert) : List.of());
         steps.show(
                 part(
                         sight.t("city.alert.members"),
@@ -86,11 +91,15 @@ class AlertPanel extends Panel {
 
     private Facts facts(Sight sight, Alert alert) {
         Words words = sight.words();
+        String attribute = evidence.measured().orElse("");
         Facts all = new Facts()
                 .fact(sight.t("city.alert.raised"), sight.clock(alert.raised()))
                 .fact(
-                        sight.t("city.alert.measured"),
-                        sight.t("city.alert.against", words.number(alert.value()), words.number(alert.threshold())));
+                        attribute.isEmpty() ? sight.t("city.alert.measured") : words.attribute(attribute),
+                        sight.t(
+                                "city.alert.against",
+                                words.value(attribute, alert.value()),
+                                words.value(attribute, alert.threshold())));
         alert.assignee().ifPresent(person -> all.fact(sight.t("city.alert.assignee"), words.person(person)));
         alert.silencedUntil().ifPresent(until -> all.fact(sight.t("city.alert.until"), sight.clock(until)));
         alert.caseNumber().ifPresent(number -> all.fact(words.type(Listing.CASE), sight.toCase(number)));
@@ -109,12 +118,15 @@ class AlertPanel extends Panel {
         return line;
     }
 
-    private List<Acts.Act> acts(Alert alert) {
+    private List<Acts.Act> acts(Sight sight, Alert alert) {
         Actor actor = room.actor();
         String id = alert.id();
         List<Acts.Act> all = new ArrayList<>();
-        if (alert.state() == Alerts.State.RAISED) {
-            all.add(new Acts.Act("acknowledge", () -> new Acts.Form(List.of(), () -> alerts().acknowledge(actor, id))));
+        if (alert.state() == Alerts.State.RAISED || sight.scene().call(alert).isPresent()) {
+            all.add(new Acts.Act("acknowledge", () -> {
+                Field remark = Acts.remark(room.words());
+                return new Acts.Form(List.of(remark), () -> alerts().acknowledge(actor, id, remark.value()));
+            }));
         }
         all.add(new Acts.Act("assign", () -> assigning(id)));
         all.add(reasoned("escalate", reason -> alerts().escalate(actor, id, reason)));
@@ -142,7 +154,9 @@ class AlertPanel extends Panel {
                 .toList();
         Field person = Field.choice(
                 "city-person", words.t("city.act.person"), words.t("city.act.unchosen"), operators, words::person);
-        return new Acts.Form(List.of(person), () -> alerts().assign(room.actor(), id, person.value()));
+        Field remark = Acts.remark(words);
+        return new Acts.Form(
+                List.of(person, remark), () -> alerts().assign(room.actor(), id, person.value(), remark.value()));
     }
 
     private Acts.Form silencing(String id) {

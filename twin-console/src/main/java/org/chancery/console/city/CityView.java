@@ -2,7 +2,6 @@ package org.chancery.console.city;
 
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Paragraph;
@@ -59,7 +58,16 @@ public class CityView extends Screen implements AfterNavigationObserver {
         Words words = new Words(texts, time, people, models, getLocale());
         board = surveys.twin()
                 .map(twin -> new Board(
-                        new Room(SignedIn.actor(), engine, twin, words, refusals, accounts, surveys::now, this::read),
+                        new Room(
+                                SignedIn.actor(),
+                                engine,
+                                twin,
+                                words,
+                                refusals,
+                                accounts,
+                                live,
+                                surveys::now,
+                                this::read),
                         () -> address));
         if (board.isEmpty()) {
             add(
@@ -77,7 +85,7 @@ public class CityView extends Screen implements AfterNavigationObserver {
                 read();
             }
         });
-        addAttachListener(attached -> tick(attached.getUI()));
+        live.every(PACE, this, this::read);
     }
 
     @Override
@@ -93,21 +101,6 @@ public class CityView extends Screen implements AfterNavigationObserver {
         return address.at().filter(surveys.now()::isAfter);
     }
 
-    private void tick(UI page) {
-        live.after(PACE, () -> {
-            try {
-                page.access(() -> {
-                    if (isAttached() && LiveChanges.isOpen(page)) {
-                        tick(page);
-                        read();
-                    }
-                });
-            } catch (UIDetachedException gone) {
-                return; // and with it ends the ticking
-            }
-        });
-    }
-
     /** One reading at a time, beside the page; what is asked for meanwhile is read after it. */
     private void read() {
         behind = reading;
@@ -119,7 +112,7 @@ public class CityView extends Screen implements AfterNavigationObserver {
         Optional<Instant> past = past();
         Optional<Scene> known =
                 scene.filter(last -> !last.isLive() && last.past().equals(past));
-        Room.beside(
+        live.beside(
                 UI.getCurrent(),
                 () -> known.orElseGet(() -> Scene.read(surveys, room.engine(), room.actor(), past)),
                 read -> ended(() -> {

@@ -29,6 +29,7 @@ class FrozenEvidence extends Div {
     private final Chart chart = new Chart();
     private final Patched below = new Patched("city-part");
     private transient Optional<Evidence> frozen = Optional.empty();
+    private String measured = "";
 
     FrozenEvidence() {
         setId("city-evidence");
@@ -52,6 +53,11 @@ class FrozenEvidence extends Div {
         frozen.ifPresent(evidence -> show(sight, evidence, alert));
     }
 
+    /** The attribute that value and threshold are of; empty where the rule counts reports, or takes a difference. */
+    Optional<String> measured() {
+        return Optional.of(measured).filter(attribute -> !attribute.isEmpty());
+    }
+
     private void show(Sight sight, Evidence evidence, Alert alert) {
         Words words = sight.words();
         List<Evidence.Series> all = Stream.concat(evidence.readings().stream(), evidence.neighbours().stream())
@@ -63,6 +69,7 @@ class FrozenEvidence extends Div {
                 Set.of(Terms.OCCUPANCY, Terms.QUEUE, Terms.SPEED, Terms.TRAVEL_TIME, Terms.AQI, Terms.PM25, Terms.POWER)
                                 .contains(attribute)
                         && attribute.equals(evidence.table().outputs().get("attribute"));
+        measured = level ? attribute : "";
         chart.lines(
                 words,
                 words.unit(attribute),

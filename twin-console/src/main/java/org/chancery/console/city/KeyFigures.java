@@ -35,6 +35,9 @@ class KeyFigures extends Patched {
                 .filter(open ->
                         time.date(open.started()).equals(time.date(sight.scene().moment())))
                 .count();
+        long overdue = sight.scene().cases().stream()
+                .filter(open -> open.isOverdue(sight.scene().moment()))
+                .count();
         // rounded down: it is never a hundred while one is silent
         String reporting = totals.devices() == 0
                 ? NONE
@@ -56,8 +59,10 @@ class KeyFigures extends Patched {
                         address.unchosen().on(Layer.CASES),
                         "" + sight.scene().cases().size(),
                         "",
-                        sight.t("city.figure.cases.more", today),
-                        false),
+                        overdue > 0
+                                ? sight.t("city.figure.cases.overdue", overdue)
+                                : sight.t("city.figure.cases.more", today),
+                        overdue > 0),
                 tile(
                         sight,
                         "speed",

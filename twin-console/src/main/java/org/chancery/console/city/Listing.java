@@ -110,7 +110,7 @@ class Listing extends Section {
                     "",
                     () -> List.of(
                             keyed(Sight.to(asked.choosing(Part.ALERT, alert.id()), name), alert.id()),
-                            new Span(sight.priority(alert), new Text(" " + sight.state(alert))),
+                            new Span(sight.priority(alert), new Text(" " + sight.state(alert) + " "), sight.call(alert)),
                             new Span(sight.clock(alert.raised()))));
         });
         Stream<Row> cases = sight.scene().cases().stream().map(open -> {
@@ -122,7 +122,7 @@ class Listing extends Section {
                     "",
                     () -> List.of(
                             keyed(Sight.to(asked.choosing(Part.CASE, open.number()), name), open.number()),
-                            new Span(words.steps(open)),
+                            new Span(new Text(words.steps(open) + " "), sight.due(open)),
                             new Span(sight.clock(open.started()))));
         });
         Stream<Row> graded = survey.on(asked.layer())

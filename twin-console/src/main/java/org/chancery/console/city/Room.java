@@ -1,9 +1,6 @@
 package org.chancery.console.city;
 
-import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.UIDetachedException;
 import java.time.Instant;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.access.Accounts;
 import org.chancery.console.shell.LiveChanges;
@@ -27,6 +24,7 @@ record Room(
         Words words,
         Refusals refusals,
         Accounts accounts,
+        LiveChanges live,
         Supplier<Instant> now,
         Runnable changed) {
 
@@ -52,35 +50,5 @@ record Room(
         return refusals.notice(
                 trouble instanceof EngineException own ? own : new EngineException.Failed("city", trouble),
                 words.locale());
-    }
-
-    /**
-     * Works beside the page, and shows there what came of it.
-     *
-     * @param work runs on a thread that knows neither page nor person
-     */
-    static <T> void beside(UI page, Supplier<T> work, Consumer<T> done, Consumer<RuntimeException> failed) {
-        // not a virtual one: SQLite would hold one of the few threads that carry them
-        Thread.ofPlatform().daemon().name("city-screen").start(() -> {
-            Runnable outcome = outcome(work, done, failed);
-            try {
-                page.access(() -> {
-                    if (LiveChanges.isOpen(page)) {
-                        outcome.run();
-                    }
-                });
-            } catch (UIDetachedException gone) {
-                return; // nobody waits for it any more
-            }
-        });
-    }
-
-    private static <T> Runnable outcome(Supplier<T> work, Consumer<T> done, Consumer<RuntimeException> failed) {
-        try {
-            T result = work.get();
-            return () -> done.accept(result);
-        } catch (RuntimeException e) {
-            return () -> failed.accept(e);
-        }
     }
 }

@@ -1,9 +1,13 @@
 package org.chancery.console.city;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Alerts;
 import org.chancery.engine.Alerts.Alert;
 import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Dispatch;
@@ -16,12 +20,16 @@ import tools.jackson.databind.json.JsonMapper;
  * The city, its alerts, its cases and the ledger at one moment. It takes a while to read: not on a screen's thread.
  *
  * @param past empty if it is the present
+ * @param alerts those that call the reader first, then by rank
+ * @param calls by the id of each alert that calls the reader, why; none in the past
+ * @param cases those with an overdue step first, then the newest
  * @param height how many entries the main ledger had
  */
 record Scene(
         Optional<Instant> past,
         Survey survey,
         List<Alert> alerts,
+        Map<String, Alerts.Step> calls,
         List<CityCase> cases,
         List<Dispatch.Effect> effects,
         long height) {
@@ -32,11 +40,20 @@ record Scene(
     static Scene read(Surveys surveys, Engine engine, Actor actor, Optional<Instant> past) {
         ControlRoom room = engine.controlRoom();
         Ledger ledger = engine.ledger();
+        Survey survey = surveys.of(actor, past);
+        Map<String, Alerts.Step> calls = past.isPresent()
+                ? Map.of()
+                : room.alerts().calls(actor).stream().collect(Collectors.toMap(Alerts.Call::alert, Alerts.Call::why));
         return new Scene(
                 past,
-                surveys.of(actor, past),
-                room.alerts().standing(actor, past),
-                room.dispatch().cases(actor, past),
+                survey,
+                room.alerts().standing(actor, past).stream()
+                        .sorted(Comparator.comparing(alert -> !calls.containsKey(alert.id())))
+                        .toList(),
+                calls,
+                room.dispatch().cases(actor, past).stream()
+                        .sorted(Comparator.comparing(open -> !open.isOverdue(survey.moment())))
+                        .toList(),
                 room.dispatch().effects(EFFECTS).stream()
                         .filter(effect -> past.filter(effect.at()::isAfter).isEmpty())
                         .toList(),
@@ -59,6 +76,10 @@ record Scene(
 
     Optional<Alert> alert(String id) {
         return alerts.stream().filter(alert -> alert.id().equals(id)).findFirst();
+    }
+
+    Optional<Alerts.Step> call(Alert alert) {
+        return Optional.ofNullable(calls.get(alert.id()));
     }
 
     Optional<CityCase> openCase(String number) {

@@ -101,6 +101,28 @@ record Sight(Scene scene, CityAddress address, Words words) {
         return words.code("city.alert.", alert.state());
     }
 
+    /** Why it calls the reader; empty if it does not. */
+    Span call(Alert alert) {
+        return scene.call(alert)
+                .map(why -> urging("bell", t("city.call." + why.what(), words.person(why.by()))))
+                .orElseGet(Span::new);
+    }
+
+    /** By when its step is to be done; empty if that has no date of its own. */
+    Span due(CityCase open) {
+        return open.due()
+                .map(due -> open.isOverdue(scene.moment())
+                        ? urging("late", t("due.since", words.minute(due, scene.moment())))
+                        : span("hint", t("due.by", words.minute(due, scene.moment()))))
+                .orElseGet(Span::new);
+    }
+
+    private static Span urging(String icon, String text) {
+        Span mark = span("city-bad", text);
+        mark.getElement().setAttribute("data-icon", icon);
+        return mark;
+    }
+
     Anchor line(Alert alert) {
         return line(
                 Part.ALERT,
@@ -108,20 +130,28 @@ record Sight(Scene scene, CityAddress address, Words words) {
                 priority(alert),
                 words.rule(alert),
                 name(alert.subject()),
-                clock(alert.raised()) + " · " + state(alert));
+                clock(alert.raised()) + " · " + state(alert),
+                call(alert));
     }
 
     Anchor line(CityCase open) {
         Span mark = new Span();
         mark.getElement().setAttribute("data-icon", "case");
-        return line(Part.CASE, open.number(), mark, name(open.subject()), words.service(open), words.steps(open));
+        return line(
+                Part.CASE,
+                open.number(),
+                mark,
+                name(open.subject()),
+                words.service(open),
+                words.steps(open),
+                due(open));
     }
 
-    private Anchor line(Part kind, String id, Span mark, String title, String second, String third) {
+    private Anchor line(Part kind, String id, Span mark, String title, String second, String third, Span last) {
         Anchor line = new Anchor(
                 address.choosing(kind, id).href(),
                 mark,
-                box("city-line-text", span("city-line-title", title), new Span(second), span("hint", third)));
+                box("city-line-text", span("city-line-title", title), new Span(second), span("hint", third), last));
         line.setClassName("city-line");
         line.getElement().setAttribute("data-" + kind.key(), id).setAttribute(Patched.KEY, id);
         return line;

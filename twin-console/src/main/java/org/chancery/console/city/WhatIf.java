@@ -80,7 +80,7 @@ class WhatIf extends Div {
         result.removeAll();
         result.add(progress);
         String asked = corridor;
-        Room.beside(
+        room.live().beside(
                 UI.getCurrent(),
                 () -> room.twin().forecasts(room.actor()).compare(asked, HORIZON),
                 this::done,
@@ -138,8 +138,8 @@ class WhatIf extends Div {
     private Div trip(double seconds, double otherwise, boolean isIdle) {
         Div cell = new Div(new Div(room.words().value(Terms.TRAVEL_TIME, Math.round(seconds))));
         if (!isIdle && otherwise > 0) {
-            cell.add(Sight.span(
-                    "hint", String.format(Locale.ROOT, "%+d\u00a0%%", Math.round(100 * (seconds / otherwise - 1)))));
+            String change = String.format(Locale.ROOT, "%+d\u00a0%%", Math.round(100 * (seconds / otherwise - 1)));
+            cell.add(Sight.span("hint", change.replace('-', '−')));
         }
         return cell;
     }

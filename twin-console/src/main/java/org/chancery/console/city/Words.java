@@ -11,7 +11,6 @@ import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Texts;
 import org.chancery.engine.Alerts.Alert;
-import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.twin.Terms;
 
@@ -94,9 +93,7 @@ record Words(Texts texts, OfficeTime time, People people, ModelTexts models, Loc
     }
 
     String person(String id) {
-        return id.equals(ControlRoom.TWIN.personId())
-                ? t("city.twin")
-                : people.name(id, locale).orElseGet(() -> t(people.unnamed(id)));
+        return people.name(id, locale).orElseGet(() -> t(people.unnamed(id)));
     }
 
     /** With its day only if that is another than the one that is shown. */
@@ -104,6 +101,11 @@ record Words(Texts texts, OfficeTime time, People people, ModelTexts models, Loc
         return time.date(at).equals(time.date(shown))
                 ? DateTimeFormatter.ofPattern("HH:mm:ss").format(at.atZone(time.zone()))
                 : time.second(at, locale);
+    }
+
+    /** The same without seconds. */
+    String minute(Instant at, Instant shown) {
+        return time.date(at).equals(time.date(shown)) ? time.hour(at) : time.minute(at, locale);
     }
 
     String second(Instant at) {

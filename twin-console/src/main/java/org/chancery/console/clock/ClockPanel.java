@@ -7,6 +7,8 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Facts;
@@ -22,8 +24,10 @@ import org.chancery.engine.EngineException;
 public class ClockPanel extends Section {
 
     private static final long serialVersionUID = 1;
+    private static final Duration PACE = Duration.ofSeconds(20);
 
     private final transient ClockPanels with;
+    private final transient Optional<Instant> stepDue;
     private final Div line = new Div();
     private final Paragraph why = new Paragraph();
     private final Div dates = new Div();
@@ -33,8 +37,10 @@ public class ClockPanel extends Section {
     private String number = "";
     private transient Optional<Standing> shown = Optional.empty();
 
-    ClockPanel(ClockPanels with) {
+    /** @param stepDue of the task that it stands above, if that has only hours */
+    ClockPanel(ClockPanels with, Optional<Instant> stepDue) {
         this.with = with;
+        this.stepDue = stepDue;
         this.acts = new ClockActs(with, this::act);
         addClassName("clock");
         getElement().setAttribute("aria-label", getTranslation("clock.title"));
@@ -46,6 +52,9 @@ public class ClockPanel extends Section {
         add(line, why, result, more);
         setVisible(false);
         with.live().refresh(this, this::follow);
+        if (stepDue.isPresent()) {
+            with.live().every(PACE, this, () -> shown.ifPresent(this::drawLine));
+        }
     }
 
     /** @param caseNumber empty to show none */
@@ -77,22 +86,40 @@ public class ClockPanel extends Section {
     private void draw(Optional<Standing> standing) {
         shown = standing;
         ClockWords words = with.words(getLocale());
-        Optional<String> sentence = number.isEmpty() ? Optional.empty() : why(words, standing);
+        Optional<String> sentence = number.isEmpty() ? Optional.empty() : why(words, standing.filter(known -> hours(known).isEmpty()));
         setVisible(standing.isPresent() || sentence.isPresent());
         why.setText(sentence.orElse(""));
         why.setVisible(sentence.isPresent());
-        line.removeAll();
         dates.removeAll();
         line.setVisible(standing.isPresent());
         more.setVisible(standing.isPresent());
         standing.ifPresent(known -> {
-            getElement().setAttribute("data-state", known.state().name());
-            line.add(new ClockTag(known, words));
-            words.left(known).ifPresent(left -> line.add(new Span(left)));
+            drawLine(known);
             dates.add(facts(known, words), course(known, words));
             acts.show(number, known);
             more.setSummaryText(getTranslation(acts.isVisible() ? "clock.more.acts" : "clock.more"));
         });
+    }
+
+    /** The step's date, unless that is just one of the case's, or nothing runs. */
+    private Optional<Instant> hours(Standing standing) {
+        return stepDue.filter(due -> standing.state() != State.PAUSED)
+                .filter(due -> !due.equals(standing.promised()) && !due.equals(standing.statutory()));
+    }
+
+    private void drawLine(Standing standing) {
+        ClockWords words = with.words(getLocale());
+        Optional<Instant> due = hours(standing);
+        Instant now = with.clock().instant();
+        State state = due.map(by -> now.isAfter(by) ? State.LATE : State.ON_TIME).orElse(standing.state());
+        getElement().setAttribute("data-state", state.name());
+        line.removeAll();
+        if (due.isPresent()) {
+            line.add(new ClockTag(state, getTranslation("clock.step." + state)), new Span(words.step(due.get(), now)));
+        } else {
+            line.add(new ClockTag(standing, words));
+            words.left(standing).ifPresent(left -> line.add(new Span(left)));
+        }
     }
 
     private Optional<String> why(ClockWords words, Optional<Standing> standing) {

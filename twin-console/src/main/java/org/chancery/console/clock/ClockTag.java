@@ -2,6 +2,7 @@ package org.chancery.console.clock;
 
 import com.vaadin.flow.component.html.Span;
 import org.chancery.engine.Deadlines.Standing;
+import org.chancery.engine.Deadlines.State;
 
 /** How a case stands in time: a word and an icon, which the colour only underlines. */
 public class ClockTag extends Span {
@@ -9,13 +10,17 @@ public class ClockTag extends Span {
     private static final long serialVersionUID = 1;
 
     public ClockTag(Standing standing, ClockWords words) {
-        super(words.state(standing));
+        this(standing.state(), words.state(standing));
+    }
+
+    ClockTag(State state, String text) {
+        super(text);
         addClassNames("tag", "clock-tag");
-        getElement().setAttribute("data-state", standing.state().name());
+        getElement().setAttribute("data-state", state.name());
         getElement()
                 .setAttribute(
                         "data-icon",
-                        switch (standing.state()) {
+                        switch (state) {
                             case ON_TIME -> "clock";
                             case AT_RISK -> "warning";
                             case LATE, CLOSED_LATE -> "late";

@@ -1,5 +1,6 @@
 package org.chancery.console.clock;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,6 +30,14 @@ public record ClockWords(Texts texts, OfficeTime time, Locale locale) {
         return standing.left().map(days -> say(standing.pastPromise() ? "clock.left.law" : "clock.left", days(days)));
     }
 
+    /** Of a step that has only hours. */
+    String step(Instant due, Instant now) {
+        Duration left = Duration.between(now, due);
+        return left.isNegative()
+                ? say("clock.step.was-due", due(due))
+                : say("clock.step.left", left.toHours(), left.toMinutesPart(), time.hour(due));
+    }
+
     public String days(Limits.Days days) {
         String kind = days.kind() == Limits.Kind.WORKING ? "clock.working" : "clock.calendar";
         return say(days.count() == 1 ? kind + ".one" : kind, String.valueOf(days.count()));
@@ -36,11 +45,7 @@ public record ClockWords(Texts texts, OfficeTime time, Locale locale) {
 
     /** The day of a deadline, and when on that day it ends. */
     public String due(Instant at) {
-        return say("clock.due", time.day(at, locale), hour(at));
-    }
-
-    private String hour(Instant at) {
-        return "%tR".formatted(at.atZone(time.zone()));
+        return say("clock.due", time.day(at, locale), time.hour(at));
     }
 
     public String ground(Limits.Ground ground) {

@@ -1,7 +1,5 @@
 package org.chancery.console.devices;
 
-import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.UIDetachedException;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -37,7 +35,6 @@ public class DevicesView extends Screen implements BeforeEnterObserver {
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
 
     private final transient Optional<Depot> depot;
-    private final transient LiveChanges live;
     private final Div trouble = new Div();
     private transient DevicesAddress address = DevicesAddress.ALL;
 
@@ -55,13 +52,12 @@ public class DevicesView extends Screen implements BeforeEnterObserver {
             Refusals refusals,
             LiveChanges live) {
         super("devices.title");
-        this.live = live;
         this.depot = Optional.ofNullable(twins.getIfAvailable())
                 .map(twin -> new Depot(
                         SignedIn.actor(), engine.controlRoom(), twin, people, time, refusals, getLocale()));
         addClassNames("wide", "devices");
         if (depot.isPresent()) {
-            addAttachListener(attached -> lookAgain(attached.getUI()));
+            live.every(LOOK_AGAIN, this, () -> depot.ifPresent(this::look));
         } else {
             add(
                     new H1(t("devices.title")),
@@ -139,20 +135,5 @@ public class DevicesView extends Screen implements BeforeEnterObserver {
         H1 heading = new H1(title);
         add(heading, trouble);
         return heading;
-    }
-
-    private void lookAgain(UI ui) {
-        live.after(LOOK_AGAIN, () -> {
-            try {
-                ui.access(() -> {
-                    if (isAttached() && LiveChanges.isOpen(ui)) {
-                        depot.ifPresent(this::look);
-                        lookAgain(ui);
-                    }
-                });
-            } catch (UIDetachedException gone) {
-                return; // closed meanwhile
-            }
-        });
     }
 }

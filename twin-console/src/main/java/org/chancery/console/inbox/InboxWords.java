@@ -67,9 +67,12 @@ record InboxWords(Texts texts, ModelTexts models, OfficeTime time, People people
 
     /** Urgency in words; a sign and a colour only repeat them. Empty if the task has no date. */
     String due(Row row) {
-        String date = row.due().map(by -> time.minute(by, locale)).orElse("");
+        // of today the hour is what counts, and the line has no room for both
+        String date = row.due()
+                .map(by -> isDueToday(row) ? time.hour(by) : time.minute(by, locale))
+                .orElse("");
         return switch (row.urgency()) {
-            case OVERDUE -> t("due.late", date);
+            case OVERDUE -> t(isDueToday(row) ? "due.since" : "due.late", date);
             case AT_RISK -> t("inbox.due.risk", date);
             case PAUSED -> t("inbox.due.paused");
             case SUSPENDED -> t("inbox.due.suspended");

@@ -56,7 +56,7 @@ class TaskPanel extends Div {
         work.addClassName("task-work");
         Div both = new Div(work, beside);
         both.addClassName("task-columns");
-        add(head(task), with.clocks.panel(task.caseNumber()), wayTo(beside), both);
+        add(head(task), with.clocks.panel(task), wayTo(beside), both);
     }
 
     /** Where the case's papers stand below a long form, not beside it. */

@@ -10,6 +10,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.Layout;
 import com.vaadin.flow.spring.security.AuthenticationContext;
 import jakarta.annotation.security.PermitAll;
+import java.time.Clock;
 import org.chancery.console.access.Account;
 import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
@@ -27,7 +28,7 @@ public class ConsoleLayout extends AppLayout {
 
     private final transient AuthenticationContext session;
 
-    public ConsoleLayout(AuthenticationContext session, Engine engine, Shards shards, LiveChanges live) {
+    public ConsoleLayout(AuthenticationContext session, Engine engine, Shards shards, LiveChanges live, Clock clock) {
         this.session = session;
         Account person = SignedIn.current().account();
         setPrimarySection(Section.NAVBAR);
@@ -37,6 +38,9 @@ public class ConsoleLayout extends AppLayout {
         right.addClassName("masthead-right");
         if (person.roles().contains(Role.AUDITOR) || person.roles().contains(Role.ADMINISTRATOR)) {
             right.addComponentAsFirst(new AlarmLink(shards, live));
+        }
+        if (person.roles().contains(Role.CITY_OPERATOR)) {
+            right.addComponentAsFirst(new CallLink(engine.controlRoom(), clock, live));
         }
         addToNavbar(
                 skip(),

@@ -10,10 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.engine.Availability;
 import org.chancery.engine.Engine;
@@ -27,26 +33,37 @@ import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.Witnesses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
 
 /**
  * Tells open screens that something changed. The engine reports each commit on the committing thread; here they are
  * gathered, so that a screen reads again at most a few times a second, however many cases move.
  */
-public final class LiveChanges implements AutoCloseable {
+public final class LiveChanges implements AutoCloseable, ApplicationListener<ContextClosedEvent> {
 
     private static final Logger LOG = LoggerFactory.getLogger(LiveChanges.class);
     private static final long GATHER_MILLIS = 250;
     private static final long WATCH_MILLIS = 1_000;
+    private static final long LAST_READING_SECONDS = 5;
 
     private final Set<Runnable> screens = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean pending = new AtomicBoolean();
     private final Shards shards;
     private final AutoCloseable handle;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "console-live");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("console-live").factory(), new DiscardPolicy());
+
+    /** No virtual threads: SQLite would hold one of the few that carry them. */
+    private final ExecutorService readers = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            1,
+            TimeUnit.MINUTES,
+            new SynchronousQueue<>(),
+            Thread.ofPlatform().daemon().name("console-reader").factory(),
+            new DiscardPolicy());
+
     private Map<Shards.Shard, Optional<Surroundings>> last;
 
     /**
@@ -63,6 +80,8 @@ public final class LiveChanges implements AutoCloseable {
 
     public LiveChanges(Engine engine, Shards shards) {
         this.shards = shards;
+        clock.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        clock.setRemoveOnCancelPolicy(true);
         this.handle = engine.onChange(this::changed);
         clock.scheduleWithFixedDelay(this::watch, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -71,23 +90,56 @@ public final class LiveChanges implements AutoCloseable {
     public void refresh(Component component, Runnable refresh) {
         component.addAttachListener(attached -> {
             UI ui = attached.getUI();
-            Runnable screen = () -> {
-                try {
-                    ui.access(() -> {
-                        if (isOpen(ui)) {
-                            refresh.run();
-                        }
-                    });
-                } catch (UIDetachedException gone) {
-                    return; // closed between the change and its telling
-                }
-            };
+            Runnable screen = () -> show(ui, refresh);
             screens.add(screen);
             component.addDetachListener(detached -> {
                 detached.unregisterListener();
                 screens.remove(screen);
             });
         });
+    }
+
+    /** The same at a steady pace, for what changes without a record, or too often to follow. */
+    public void every(Duration pace, Component component, Runnable refresh) {
+        component.addAttachListener(attached -> {
+            UI ui = attached.getUI();
+            Future<?> ticking = clock.scheduleWithFixedDelay(
+                    () -> show(ui, refresh), pace.toNanos(), pace.toNanos(), TimeUnit.NANOSECONDS);
+            component.addDetachListener(detached -> {
+                detached.unregisterListener();
+                ticking.cancel(false);
+            });
+        });
+    }
+
+    /**
+     * Works beside the page, and shows there what came of it.
+     *
+     * @param work runs on a thread that knows neither page nor person
+     */
+    public <T> void beside(UI page, Supplier<T> work, Consumer<T> done, Consumer<RuntimeException> failed) {
+        readers.execute(() -> show(page, outcome(work, done, failed)));
+    }
+
+    private static <T> Runnable outcome(Supplier<T> work, Consumer<T> done, Consumer<RuntimeException> failed) {
+        try {
+            T result = work.get();
+            return () -> done.accept(result);
+        } catch (RuntimeException e) {
+            return () -> failed.accept(e);
+        }
+    }
+
+    private void show(UI ui, Runnable refresh) {
+        try {
+            ui.access(() -> {
+                if (isOpen(ui) && !clock.isShutdown()) {
+                    refresh.run();
+                }
+            });
+        } catch (UIDetachedException gone) {
+            return; // closed between the change and its telling
+        }
     }
 
     /**
@@ -149,9 +201,23 @@ public final class LiveChanges implements AutoCloseable {
                         .orElse(List.of()));
     }
 
+    /** Comes before any database is closed. What is being read is let finish: an interrupt would close H2's file. */
+    @Override
+    public void onApplicationEvent(ContextClosedEvent stopping) {
+        clock.shutdown();
+        readers.shutdown();
+        try {
+            clock.awaitTermination(LAST_READING_SECONDS, TimeUnit.SECONDS);
+            readers.awaitTermination(LAST_READING_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     @Override
     public void close() throws Exception {
         handle.close();
         clock.shutdownNow();
+        readers.shutdown();
     }
 }

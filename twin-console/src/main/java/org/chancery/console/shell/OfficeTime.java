@@ -43,4 +43,9 @@ public final class OfficeTime {
         return DateTimeFormatter.ofPattern(english ? en : zh, english ? Locale.UK : Locale.SIMPLIFIED_CHINESE)
                 .format(at.atZone(zone));
     }
+
+    /** Such as 17:30, in every language. */
+    public String hour(Instant at) {
+        return "%tR".formatted(at.atZone(zone));
+    }
 }

@@ -6,6 +6,7 @@ const TILTED = { pitch: 48, bearing: -18 };
 const FLAT = { pitch: 0, bearing: 0 };
 /** The zoom at which a single device is shown. */
 const NEAREST = 16.3;
+const REST_MILLIS = 200;
 const positions = (geometry) => geometry?.geometries?.flatMap(positions) ?? pairs(geometry?.coordinates ?? []);
 const pairs = (nested) => (typeof nested[0] === 'number' ? [nested] : nested.flatMap(pairs));
 
@@ -21,6 +22,7 @@ export class CityMap {
   #pins = new Map();
   #shown = { grades: [] };
   #sheet;
+  #rough = false;
 
   /** @throws where the browser has no WebGL */
   constructor(library, stage, canvas, { label, flat, chosen, pointed }) {
@@ -53,26 +55,41 @@ export class CityMap {
       this.byPointer = !pin;
       if (id) chosen(pin?.dataset.kind ?? 'entity', id);
     });
-    this.map.on('mousemove', ({ point }) => pointed(this.map.isMoving() ? undefined : this.#at(point), point));
+    this.map.on('mousemove', ({ point }) => this.map.isMoving() || pointed(this.#at(point), point));
     this.map.on('mouseout', () => pointed());
-    this.map.on('movestart', ({ originalEvent }) => (this.moved ||= Boolean(originalEvent)));
+    this.map.on('movestart', ({ originalEvent }) => {
+      this.moved ||= Boolean(originalEvent);
+      pointed();
+    });
     this.map.on('resize', () => {
       this.paint();
       if (!this.moved) this.#frame(false);
     });
-    if (software) {
-      let steps = 0; // a jump has only one
-      this.map.on('move', () => ++steps === 2 && this.#sketch(true));
-      this.map.on('moveend', () => {
-        if (steps > 1) this.#sketch(false);
-        steps = 0;
-      });
-    }
+    if (software) this.#sketchWhileMoving();
+  }
+
+  /** One drag or key follows another, and a full frame between them would hold up the next. */
+  #sketchWhileMoving() {
+    let steps = 0; // a jump has only one
+    let rest;
+    this.map.on('move', () => {
+      clearTimeout(rest);
+      if (++steps === 2) this.#sketch(true);
+    });
+    this.map.on('moveend', () => {
+      steps = 0;
+      clearTimeout(rest);
+      rest = setTimeout(() => this.#sketch(false), REST_MILLIS);
+    });
+    this.map.on('remove', () => clearTimeout(rest));
   }
 
   /** A processor pays for each pixel and corner: while it moves, the map has a quarter of the one and few of the other. */
   #sketch(rough) {
     const { map } = this;
+    if (rough === this.#rough) return;
+    this.#rough = rough;
+    this.canvas.dataset.rough = rough;
     for (const [id, opacity] of Object.entries(DETAILS)) map.setPaintProperty(id, opacity, rough ? 0 : 1);
     // setPixelRatio does the same, but also ends the drag
     map._overridePixelRatio = rough ? map.getCanvas().width / this.canvas.clientWidth / 2 : undefined;

@@ -17,7 +17,7 @@ class CitySlider extends HTMLElement {
     this.input.value = told.at || told.until;
     const first = this.#words(told.from, false);
     if (this.first.textContent !== first) this.first.textContent = first;
-    this.#show();
+    this.#show(told.at); // which may lie between two steps
   }
 
   #begin() {
@@ -43,8 +43,8 @@ class CitySlider extends HTMLElement {
     return this.#told.endsLive && this.input.valueAsNumber >= Number(this.input.max);
   }
 
-  #show() {
-    const words = this.#isLive() ? this.#told.live : this.#words(this.input.valueAsNumber, true);
+  #show(exact) {
+    const words = this.#isLive() ? this.#told.live : this.#words(exact || this.input.valueAsNumber, true);
     if (this.thumb.textContent !== words) this.input.ariaValueText = this.thumb.textContent = words;
   }
 

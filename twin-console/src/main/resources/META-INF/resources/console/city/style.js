@@ -25,7 +25,8 @@ export const POINTED = ['moving', 'points', 'households', 'lines', 'areas', 'bui
 /** What a sketch leaves out, each with the property that does so without cutting the tiles anew. */
 export const DETAILS = {
   buildings: 'fill-extrusion-opacity',
-  borders: 'line-opacity',
+  borders: 'line-layer-opacity',
+  hatches: 'line-layer-opacity',
   households: 'circle-opacity',
 };
 

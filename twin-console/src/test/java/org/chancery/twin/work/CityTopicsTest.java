@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.chancery.console.clock.SetClock;
 import org.chancery.engine.ControlRoom;
@@ -49,7 +50,7 @@ class CityTopicsTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {Dispatch.class},
                 (proxy, method, arguments) -> open.stream()
-                        .map(number -> new CityCase(number, "", "", "", Instant.EPOCH, List.of()))
+                        .map(number -> new CityCase(number, "", "", "", Instant.EPOCH, List.of(), Optional.empty()))
                         .toList());
         topics = city.topics(new ControlRoom(null, null, knowingWhatIsOpen, null));
     }

@@ -1,0 +1,129 @@
+package org.chancery.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.Alerts.Alert;
+import org.chancery.engine.ControlRoom;
+import org.chancery.engine.Dispatch;
+import org.chancery.engine.Dispatch.CityCase;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** An office over a {@link StagedCity} whose corridor has just jammed; one for each class of tests. */
+abstract class StagedRoom {
+
+    static final Duration PATIENCE = Duration.ofMillis((long) Patiently.MILLIS);
+
+    @TempDir
+    static Path data;
+
+    static Office office;
+    static StagedCity city;
+    static Instant calm;
+    static Alert jam;
+
+    final Gallery gallery = new Gallery(Path.of("target", "screens"));
+    final List<Page> opened = new ArrayList<>();
+
+    @BeforeAll
+    static void aCalmHalfHourAndThenAJam() {
+        office = Office.withCity(StagedCity.Parts.class, data);
+        city = new StagedCity(office);
+        city.report(10, 0);
+        calm = city.now().plusSeconds(30).truncatedTo(ChronoUnit.SECONDS);
+        city.pass(Duration.ofMinutes(10));
+        city.report(9, 1);
+        jam = await().atMost(PATIENCE)
+                .until(
+                        () -> standing("congestion")
+                                .filter(alert -> alert.caseNumber().isPresent()),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    static Optional<Alert> standing(String rule) {
+        return city.room().alerts().standing(ControlRoom.TWIN, Optional.empty()).stream()
+                .filter(alert -> alert.rule().equals(rule))
+                .findFirst();
+    }
+
+    @AfterAll
+    static void close() {
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        Logger all = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        log.start();
+        all.addAppender(log);
+        office.close();
+        all.detachAppender(log);
+        assertThat(log.list)
+                .as("screens that are left open read nothing that is closed")
+                .noneMatch(event -> event.getLevel() == Level.ERROR
+                        && event.getThreadName().startsWith("console-"));
+    }
+
+    @BeforeEach
+    void theJamGoesOn() {
+        city.report(0, 1);
+    }
+
+    @AfterEach
+    void nothingToMend() {
+        opened.forEach(page -> page.context().close());
+        List<String> complaints = List.copyOf(office.complaints);
+        office.complaints.clear();
+        assertThat(gallery.findings()).isEmpty();
+        assertThat(complaints).isEmpty();
+    }
+
+    Page person(String name, String language) {
+        opened.add(office.person(name, language, ColorScheme.LIGHT, 1280, 800));
+        return opened.getLast();
+    }
+
+    /** As by a link, without loading the page anew. */
+    static void go(Page page, String address) {
+        page.locator(".screen h1").first().evaluate("""
+                (heading, href) => {
+                  const link = heading.appendChild(Object.assign(document.createElement('a'), { href }));
+                  link.click();
+                  link.remove();
+                }""", address);
+        page.waitForURL(url -> URLDecoder.decode(url, StandardCharsets.UTF_8).endsWith("/" + address));
+    }
+
+    /** Two days of smog in the signal's district, and a case about it that waits for its signature. */
+    static CityCase smog() {
+        String district = city.districtOf(StagedCity.SIGNAL);
+        city.smog(district);
+        Dispatch dispatch = city.room().dispatch();
+        dispatch.open(ControlRoom.TWIN, "cte", Map.of(Dispatch.SUBJECT, district, "rule", "pollution"), "smog");
+        return await().atMost(PATIENCE)
+                .until(
+                        () -> dispatch.cases(ControlRoom.TWIN, Optional.empty()).stream()
+                                .filter(open -> open.tokens().contains("sign"))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+}
