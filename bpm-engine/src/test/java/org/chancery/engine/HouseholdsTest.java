@@ -108,9 +108,11 @@ class HouseholdsTest {
     void firstHouseholdsNeedNoRecordAndEachHasItsOwnKey() {
         Set<String> thousands =
                 IntStream.range(0, 2_500).mapToObj(number -> "flat-" + number).collect(Collectors.toSet());
+        List<String> before = records("tenancy");
 
         Map<String, Key> keys = households().present(TWIN, thousands);
 
+        assertThat(records("tenancy")).isEqualTo(before);
         assertThat(keys.keySet()).isEqualTo(thousands);
         assertThat(keys.values()).allMatch(key -> key.tenancy() == 1 && key.secret().length == 32);
         assertThat(keys.get("flat-7").secret()).isNotEqualTo(keys.get("flat-8").secret());

@@ -365,7 +365,7 @@ class ScreensIT {
         Locator persons = page.locator(".erasure-persons");
         persons.locator("td .action").first().click();
         persons.locator("select").waitFor();
-        assertThat(page.locator(".erasure-searches .search-bar")).hasCount(1); // no city, no households
+        assertThat(page.locator(".erasures > .search-bar")).hasCount(1); // no city, no households
         gallery.look(page, "erasures-held", language);
         page.navigate("erasures?case=" + refused.number());
         persons.locator("td .action").first().click();

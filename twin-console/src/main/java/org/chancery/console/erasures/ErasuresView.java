@@ -80,17 +80,9 @@ public class ErasuresView extends Screen implements BeforeEnterObserver {
         addClassNames("wide", "erasures");
         Paragraph lead = new Paragraph(t("erasures.lead"));
         lead.addClassName("lead");
-        Div searches = new Div(search(number, t("erasures.persons.go"), "case"));
-        searches.addClassName("erasure-searches");
-        twin.ifPresent(city -> searches.add(search(device, t("households.go"), "device")));
-        add(
-                new H1(t("erasures.title")),
-                lead,
-                searches,
-                chosen,
-                new H2(t("erasures.all")),
-                new ShardsLeftOut(shards, live),
-                list);
+        add(new H1(t("erasures.title")), lead, search(number, t("erasures.persons.go"), "case"));
+        twin.ifPresent(city -> add(search(device, t("households.go"), "device")));
+        add(chosen, new H2(t("erasures.all")), new ShardsLeftOut(shards, live), list);
         live.refresh(this, this::show);
     }
 
