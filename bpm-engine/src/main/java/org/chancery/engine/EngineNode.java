@@ -1,7 +1,6 @@
 package org.chancery.engine;
 
 import com.zaxxer.hikari.HikariDataSource;
-import java.lang.ref.WeakReference;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TimeZone;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.chancery.engine.casefile.EngineKeys;
 import org.chancery.engine.casefile.Transactions;
@@ -23,8 +21,8 @@ import org.chancery.engine.cluster.Abreast;
 import org.chancery.engine.cluster.Clustered;
 import org.chancery.engine.cluster.Desks;
 import org.chancery.engine.cluster.ModelLine;
-import org.chancery.engine.conformance.CaseJudgement;
 import org.chancery.engine.conformance.LedgerJudge;
+import org.chancery.engine.conformance.Opinions;
 import org.chancery.engine.gate.DatabaseAway;
 import org.chancery.engine.gate.EngineSettings;
 import org.chancery.engine.gate.Gate;
@@ -75,8 +73,7 @@ public final class EngineNode implements Engine {
     private final Desks desks;
     private final Optional<Abreast> abreast;
     private final IntegrityDesk integrity;
-    /** Those that witnesses still ask, oldest first. */
-    private final List<WeakReference<LedgerJudge>> judges = new CopyOnWriteArrayList<>();
+    private final Opinions opinions = new Opinions();
 
     private EngineNode(EngineConfig config, Ledger ledger, PersonKeys keys, GateSteps steps, OwnShard shard) {
         this.shard = shard;
@@ -101,7 +98,7 @@ public final class EngineNode implements Engine {
             ProcessEngineConfigurationImpl settings = retry.get(() -> build(config, casework));
             engine = settings.getProcessEngine();
             closing = engine::close;
-            faces = casework.open(settings, ledger, this::open, this::opinion, this::reached);
+            faces = casework.open(settings, ledger, this::open, opinions::of, this::reached);
             closing = this::closeEngine;
             desks = ledger.members()
                     .map(members -> Clustered.join(faces.desks(), ledger, members, gate::isOpen, new Replayed(keeper)))
@@ -308,10 +305,7 @@ public final class EngineNode implements Engine {
 
     @Override
     public Judge judge() {
-        LedgerJudge judge = new LedgerJudge(this::model, clock);
-        judges.removeIf(handed -> handed.refersTo(null));
-        judges.add(new WeakReference<>(judge));
-        return judge;
+        return opinions.heard(new LedgerJudge(this::model, clock));
     }
 
     /** The ledger of a standby is ahead of its database: what a record names may be on its way there. */
@@ -340,14 +334,6 @@ public final class EngineNode implements Engine {
                 return false;
             }
         }
-    }
-
-    /** What the judge that has read furthest has to say of a case; of those that read alike, the newest. */
-    private Optional<CaseJudgement> opinion(String caseName) {
-        return judges.stream()
-                .flatMap(handed -> Optional.ofNullable(handed.get()).stream())
-                .flatMap(judge -> judge.of(caseName).stream())
-                .reduce((one, next) -> next.lastLeaf() >= one.lastLeaf() ? next : one);
     }
 
     @Override

@@ -1,0 +1,158 @@
+package org.chancery.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.OFFICER;
+import static org.chancery.engine.casework.BareEngine.SECOND_OFFICER;
+import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.chancery.engine.Inboxes.Filter;
+import org.chancery.engine.casefile.CaseTable;
+import org.chancery.engine.casefile.Sql;
+import org.junit.jupiter.api.Test;
+
+/** What a search finds, of tasks and of cases, and for whom. */
+abstract class SearchChecks extends InboxChecks {
+
+    SearchChecks(InboxOffice office) {
+        super(office);
+    }
+
+    @Test
+    void aSearchFindsWhatTheTasksFormShowsAndNothingElse() {
+        String number = file(
+                "17",
+                "天山乳业",
+                Map.of(
+                        "address",
+                        "示范路88号",
+                        "citizen",
+                        "430102198809120125",
+                        "holders",
+                        List.of(Map.of("name", "阿依古丽"))));
+        file("17", "other", Map.of("address", "别处"));
+        String task = ListedPermits.task(engine(), AMR_LI, number);
+        Filter here = ALL.in("17");
+        for (String typed : List.of(
+                " " + number.toLowerCase(Locale.ROOT).replace("-", " - ") + "\u200b\n",
+                " " + task + "\u00a0",
+                "乳业",
+                "示范路８８",
+                "430102 19880912 0125",
+                "阿依古丽")) {
+            assertThat(titles(AMR_LI, here.searching(typed))).as(typed).containsExactly("天山乳业");
+        }
+        assertThat(titles(AMR_LI, here.searching("43010219880912"))).isEmpty();
+
+        engine().tasks().complete(AMR_LI, task, Map.of("licence", "91650100MA7WK3TX0N", "doubt", "shady"));
+        assertThat(titles(AMR_LI, here.searching(number))).isEmpty();
+        assertThat(titles(TAX_ZHAO, here.searching("9165 0100 ma7w"))).containsExactly("天山乳业");
+        for (String hidden : List.of("430102198809120125", "阿依古丽", "shady")) {
+            assertThat(titles(TAX_ZHAO, here.searching(hidden))).as(hidden).isEmpty();
+        }
+    }
+
+    private List<String> cases(Actor actor, String search) {
+        return inboxes().cases(actor, search).stream()
+                .map(Cases.Summary::number)
+                .toList();
+    }
+
+    @Test
+    void aSearchFindsCasesThatLieElsewhereOrHaveEndedForThoseWhoMayOpenThem() {
+        String number = file("31", "博格达 Mills", Map.of("address", "友好路7号", "citizen", "110101198001010010"));
+        String task = ListedPermits.task(engine(), AMR_LI, number);
+        assertThat(cases(AMR_LI, "友好路7号")).containsExactly(number);
+        for (String typed : List.of(number, task, "友好路7号")) {
+            assertThat(cases(TAX_ZHAO, typed)).as("before it has come to them").isEmpty();
+        }
+
+        engine().tasks().complete(AMR_LI, task, Map.of("licence", "91650100MA7WK3TX1R", "doubt", "forged lease"));
+        assertThat(cases(AMR_LI, number)).containsExactly(number);
+        engine().tasks().complete(TAX_ZHAO, ListedPermits.task(engine(), TAX_ZHAO, number), Map.of());
+
+        assertThat(engine().cases().view(AMR_LI, number).summary().ended()).isPresent();
+        for (String typed : List.of(
+                " " + number.toLowerCase(Locale.ROOT).replace("-", "") + "\u200b\n",
+                " " + task + "\u00a0",
+                "博格达mills",
+                "友好路７号",
+                "9165 0100 ma7w k3tx 1r")) {
+            assertThat(cases(AMR_LI, typed)).as(typed).containsExactly(number);
+            assertThat(cases(TAX_ZHAO, typed)).as(typed).containsExactly(number);
+        }
+        assertThat(cases(AMR_LI, "forged lease")).containsExactly(number);
+        assertThat(cases(TAX_ZHAO, "forged lease")).as("another department's").isEmpty();
+        assertThat(cases(AMR_LI, "110101198001010010")).as("personal").isEmpty();
+        assertThat(cases(AMR_LI, " - ")).isEmpty();
+    }
+
+    @Test
+    void aCaseIsFoundByWhatItSaysNow() {
+        String number = file("32", "moved", Map.of("address", "旧街1号"));
+        String root = operaton()
+                .getRuntimeService()
+                .createProcessInstanceQuery()
+                .processInstanceBusinessKey(number)
+                .singleResult()
+                .getId();
+        String far = "新街".repeat(400);
+
+        operaton().getRuntimeService().setVariable(root, "address", far);
+        assertThat(cases(AMR_LI, "旧街1号")).isEmpty();
+        assertThat(cases(AMR_LI, far)).containsExactly(number);
+
+        operaton().getRuntimeService().setVariable(root, "address", null);
+        assertThat(cases(AMR_LI, far)).isEmpty();
+        assertThat(cases(AMR_LI, root)).containsExactly(number);
+    }
+
+    @Test
+    void theLeaderMakesTheCasesOfTheLastReleaseFindable() throws InterruptedException {
+        String number = file("33", "from before", Map.of("address", "老巷3号"));
+        engine().tasks().complete(AMR_LI, ListedPermits.task(engine(), AMR_LI, number), Map.of("licence", "L-33"));
+        engine().tasks().complete(TAX_ZHAO, ListedPermits.task(engine(), TAX_ZHAO, number), Map.of());
+        transactions().run(connection -> {
+            String root =
+                    new CaseTable(connection).byNumber(number).orElseThrow().rootId();
+            assertThat(Sql.change(connection, "delete from CH_TERM where ROOT_ID_ = ?", root))
+                    .isPositive();
+            return Sql.change(connection, "update CH_CASE set INDEXED_ = null where NUMBER_ = ?", number);
+        });
+
+        LicenceNode.until("its texts are entered", () -> !cases(AMR_LI, "老巷3号").isEmpty());
+        assertThat(cases(TAX_ZHAO, "l33")).containsExactly(number);
+    }
+
+    @Test
+    void whoeverWasErasedIsFoundNoMore() {
+        String erased = file("18", "erased", Map.of("citizen", CITIZEN));
+        String keyless = file("18", "keyless", Map.of("citizen", CITIZEN));
+        file("18", "kept", Map.of("citizen", CITIZEN));
+        Filter search = ALL.searching(CITIZEN.toLowerCase(Locale.ROOT));
+        assertThat(titles(AMR_LI, search)).containsExactly("erased", "keyless", "kept");
+
+        Erasures erasures = engine().erasures();
+        erasures.confirm(
+                SECOND_OFFICER, erasures.request(OFFICER, erased, citizen(erased), Erasures.Ground.COURT_ORDER, true));
+        assertThat(titles(AMR_LI, search)).containsExactly("keyless", "kept");
+
+        // A key is destroyed before any record tells of it.
+        erasures.request(OFFICER, keyless, citizen(keyless), Erasures.Ground.COURT_ORDER, true);
+        assertThat(titles(AMR_LI, search)).containsExactly("keyless", "kept");
+        office.node.keys.erase(citizen(keyless));
+        assertThat(titles(AMR_LI, search)).containsExactly("kept");
+        erasures.confirm(SECOND_OFFICER, erasures.list(OFFICER).getFirst().id());
+    }
+
+    private String citizen(String number) {
+        return engine().erasures().persons(OFFICER, number).stream()
+                .filter(person -> !person.applicant())
+                .findFirst()
+                .orElseThrow()
+                .id();
+    }
+}
