@@ -1,5 +1,6 @@
 package org.chancery.twin;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +19,24 @@ public interface Ngsi {
     /** Longer bodies are refused, so one byte more is all that has to be read of them. */
     int MOST_BYTES = 1024 * 1024;
 
-    /** Refusals are answers too: problem details (5.5.3). */
+    /**
+     * Refusals are answers too: problem details (5.5.3). A node of a cluster that does not lead takes a write to the one
+     * that does, and waits out an election for it.
+     */
     Response answer(Actor actor, Request request);
+
+    /**
+     * Who last wrote of an entity here, also of one that is gone. What cases and the simulation describe is not told.
+     *
+     * @throws org.chancery.engine.EngineException as {@link Twin#mirror} does
+     */
+    Authorship authorship(Actor actor, String entity);
+
+    /** @param by a person's pseudonym */
+    record Write(String by, Instant at) {}
+
+    /** @param wiring the last that changed what only administrators may: links, period, that it is there at all */
+    record Authorship(Optional<Write> last, Optional<Write> wiring) {}
 
     /** The {@code @context} called {@code core} or {@code city}, which anybody may read. */
     Optional<String> context(String name);

@@ -56,7 +56,13 @@ public final class TwinNode implements Twin, AutoCloseable {
             simulated = simulate(config);
             watch = own(new Watch(config, engine, replica, whole, graph));
             own(new Worker(engine, replica, topics(config, room)));
-            ngsi = own(new Broker(replica, replica::mirror, graph::violations, config.audience(), config.clock()));
+            ngsi = own(new Broker(
+                    replica,
+                    replica::mirror,
+                    graph::violations,
+                    engine.ledger().members(),
+                    config.audience(),
+                    config.clock()));
         } catch (RuntimeException | Error e) {
             close();
             throw e;

@@ -20,6 +20,7 @@ import org.chancery.console.city.CityAddress.Part;
 import org.chancery.console.shell.Facts;
 import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.twin.Attribute;
+import org.chancery.twin.Ngsi;
 import org.chancery.twin.Terms;
 
 /** A district, a road, a device: how it stands, what is in it, and what is being done about it. */
@@ -62,7 +63,7 @@ class EntityPanel extends Panel {
         if (found.isEmpty()) {
             state.show(hint(sight.t("city.entity.none")));
             acts.offer(List.of());
-            rest.show();
+            rest.show(authors(sight, id));
             return Optional.empty();
         }
         Spot spot = found.get();
@@ -91,7 +92,12 @@ class EntityPanel extends Panel {
                         ? Acts.opening(room, spot, whatIf.ground()).stream().toList()
                         : List.of());
         rest.show(
-                device.readings(), device.faults(), accesses(sight, spot), within(sight, spot), described(sight, spot));
+                device.readings(),
+                device.faults(),
+                accesses(sight, spot),
+                within(sight, spot),
+                described(sight, spot),
+                authors(sight, id));
         return Optional.of(id);
     }
 
@@ -121,6 +127,29 @@ class EntityPanel extends Panel {
         }
         part.setId("city-accesses");
         return part;
+    }
+
+    /** Who changed it last over NGSI-LD, if that was by the moment that is shown. */
+    private Div authors(Sight sight, String id) {
+        Ngsi.Authorship authors = room.twin().ngsi().authorship(room.actor(), id);
+        Div part = part(
+                sight.t("city.authors"),
+                Stream.concat(
+                                write(sight, "city.authors.last", authors.last()),
+                                write(sight, "city.authors.wiring", authors.wiring()))
+                        .toList());
+        part.setId("city-authors");
+        return part;
+    }
+
+    private static Stream<Div> write(Sight sight, String key, Optional<Ngsi.Write> write) {
+        return write.filter(it -> sight.scene().knows(it.at())).stream()
+                .map(it -> Sight.box(
+                        "city-step",
+                        new Div(sight.t(key)),
+                        Sight.span(
+                                "hint",
+                                sight.clock(it.at()) + " · " + sight.words().person(it.by()))));
     }
 
     /** What names it in a relationship, by type. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ControlRoom;
 import org.chancery.engine.EngineException;
+import org.chancery.ledger.Members;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Journal;
 import org.chancery.twin.Mirror;
@@ -29,6 +31,9 @@ public final class Broker implements Ngsi, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Broker.class);
     private static final int MOST_AT_ONCE = 32;
 
+    /** The member that has the engine, where all are in one process. */
+    private static final String ALONE = "voter-1";
+
     /** Beginnings of the standard's other addresses. */
     private static final Set<String> NOT_OFFERED =
             Set.of("temporal", "csourceRegistrations", "csourceSubscriptions", "entityMaps", "snapshots", "info");
@@ -38,6 +43,7 @@ public final class Broker implements Ngsi, AutoCloseable {
     private final Function<Actor, Mirror> mirrors;
     private final Courier courier;
     private final Notifier notifier;
+    private final Optional<Relay> relay;
     private final Semaphore places = new Semaphore(MOST_AT_ONCE);
 
     /** By path, with {@code *} for an id or a name; then by method. */
@@ -46,20 +52,23 @@ public final class Broker implements Ngsi, AutoCloseable {
     /**
      * @param mirrors as {@link org.chancery.twin.Twin#mirror}
      * @param shapes as {@link org.chancery.twin.Graph#violations}
+     * @param members empty unless this is a node of a cluster
      */
     public Broker(
             Journal journal,
             Function<Actor, Mirror> mirrors,
             Function<Entity, List<String>> shapes,
+            Optional<Members> members,
             Audience audience,
             Clock clock) {
         this.mirrors = mirrors;
-        Scribe scribe = new Scribe(journal, shapes, clock);
+        Scribe scribe = new Scribe(journal, shapes, members.map(Members::self).orElse(ALONE), clock);
         courier = new Courier(audience);
         notifier = new Notifier(journal, mirrors.apply(ControlRoom.TWIN), scribe, courier, clock);
         reading();
         writing(new Provision(scribe), new Batches(scribe));
         keeping(new Subscriptions(scribe, notifier, audience.hosts(), clock), new Contexts(scribe));
+        relay = members.map(others -> new Relay(others, journal, this::here));
     }
 
     private void reading() {
@@ -117,17 +126,25 @@ public final class Broker implements Ngsi, AutoCloseable {
 
     @Override
     public Response answer(Actor actor, Request request) {
+        Errand errand = new Errand(UUID.randomUUID().toString(), actor, request);
+        return here(errand)
+                .or(() -> relay.flatMap(toTheLeader -> toTheLeader.take(errand)))
+                .orElseGet(() -> Scribe.notLeading().response());
+    }
+
+    /** Empty if it is a write, and this node does not lead. */
+    private Optional<Response> here(Errand errand) {
         if (!places.tryAcquire()) {
-            return Kind.UNAVAILABLE
+            return Optional.of(Kind.UNAVAILABLE
                     .because("Too many are asking at once. Nothing was changed. Try again.")
-                    .response();
+                    .response());
         }
         try {
-            return answer(new Call(actor, mirrors.apply(actor), request));
+            return Optional.of(answer(new Call(errand, mirrors.apply(errand.actor()))));
         } catch (Problem problem) {
-            return problem.response();
+            return problem.is(Kind.NOT_LEADING) ? Optional.empty() : Optional.of(problem.response());
         } catch (RuntimeException e) {
-            return problem(e).response();
+            return Optional.of(problem(e).response());
         } finally {
             places.release();
         }
@@ -182,6 +199,12 @@ public final class Broker implements Ngsi, AutoCloseable {
                 yield Kind.INTERNAL.because("It failed inside this node, whose log tells why.");
             }
         };
+    }
+
+    @Override
+    public Authorship authorship(Actor actor, String entity) {
+        Mirror mirror = mirrors.apply(actor);
+        return new Authorship(Authors.last(mirror, entity), Authors.last(mirror, Authors.ofWiring(entity)));
     }
 
     @Override

@@ -36,17 +36,17 @@ final class Call {
 
     private static final Pattern LINK = Pattern.compile("<([^<>]*+)>([^<]*+)");
 
-    private final Actor actor;
+    private final Errand errand;
     private final Mirror mirror;
     private final Ngsi.Request request;
     private final String path;
     private final List<String> segments;
     private final Map<String, String> parameters = new LinkedHashMap<>();
 
-    Call(Actor actor, Mirror mirror, Ngsi.Request request) {
-        this.actor = actor;
+    Call(Errand errand, Mirror mirror) {
+        this.errand = errand;
         this.mirror = mirror;
-        this.request = request;
+        request = errand.request();
         String[] target = request.target().split("\\?", 2);
         path = target[0];
         segments = Stream.of(path.split("/"))
@@ -77,8 +77,12 @@ final class Call {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("%3A", ":");
     }
 
+    String id() {
+        return errand.id();
+    }
+
     Actor actor() {
-        return actor;
+        return errand.actor();
     }
 
     Mirror mirror() {

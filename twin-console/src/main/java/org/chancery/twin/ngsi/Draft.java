@@ -1,6 +1,5 @@
 package org.chancery.twin.ngsi;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,9 +17,6 @@ import org.chancery.twin.ngsi.Problem.Kind;
 /** What one request is about to change, and the rules that each change has to pass. A refused one leaves no trace. */
 final class Draft {
 
-    /** By id, who last wrote; the journal has each such note directly before the event that it is about (I7). */
-    static final String AUTHORS = "ngsi-authors";
-
     private static final int LONGEST_DOCUMENT = 64 * 1024;
     private static final int LONGEST_DRAFT = 2 * 1024 * 1024;
     private static final int MOST_ENTITIES = 200_000;
@@ -28,19 +24,18 @@ final class Draft {
     private final Call call;
     private final State state;
     private final Function<Entity, List<String>> shapes;
-    private final String author;
+    private final Authors authors;
     private final List<Event> events = new ArrayList<>();
     private final Map<String, Optional<Entity>> changed = new HashMap<>();
     private final int known;
     private int length;
 
-    Draft(Call call, Function<Entity, List<String>> shapes, Instant now) {
+    Draft(Call call, Function<Entity, List<String>> shapes, Authors authors) {
         this.call = call;
         this.state = call.mirror().now();
         this.shapes = shapes;
+        this.authors = authors;
         known = state.entities().size();
-        author = Json.write(Json.of(
-                "by", call.actor().personId(), "organisation", call.actor().organisation(), "at", now.toString()));
     }
 
     List<Event> events() {
@@ -91,10 +86,14 @@ final class Draft {
     }
 
     private void change(String id, Optional<Entity> after) {
-        if (Wiring.differs(find(id), after) && !call.actor().is(Actor.Role.ADMINISTRATOR)) {
+        boolean rewires = Wiring.differs(find(id), after);
+        if (rewires && !call.actor().is(Actor.Role.ADMINISTRATOR)) {
             throw Kind.FORBIDDEN.because("Only an administrator adds or deletes devices, roads, corridors, districts"
                     + " and licences, or changes their links, period, entry, measure or personal. " + id
                     + " was not changed.");
+        }
+        if (rewires) {
+            events.add(authors.note(Authors.ofWiring(id)));
         }
         changed.put(id, after);
     }
@@ -107,15 +106,15 @@ final class Draft {
                 && call.mirror().kept(shelf).size() >= most) {
             throw Kind.FORBIDDEN.because("There are " + most + " of these already. Delete one first.");
         }
-        add(key, new Event.Kept(shelf, key, Optional.of(text)));
+        add(Authors.ofDocument(shelf, key), new Event.Kept(shelf, key, Optional.of(text)));
     }
 
     void discard(String shelf, String key) {
-        add(key, new Event.Kept(shelf, key, Optional.empty()));
+        add(Authors.ofDocument(shelf, key), new Event.Kept(shelf, key, Optional.empty()));
     }
 
-    private void add(String id, Event event) {
-        events.add(new Event.Kept(AUTHORS, id, Optional.of(author)));
+    private void add(String key, Event event) {
+        events.add(authors.note(key));
         events.add(event);
     }
 

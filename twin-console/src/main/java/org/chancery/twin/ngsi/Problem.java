@@ -27,6 +27,8 @@ final class Problem extends RuntimeException {
         TOO_LARGE(413, "Content Too Large", false),
         MEDIA_TYPE(415, "Unsupported Media Type", false),
         UNAVAILABLE(503, "Service Unavailable", false),
+        /** Only before anything is appended: the write may be made again elsewhere. */
+        NOT_LEADING(503, "Service Unavailable", false),
         UNKNOWN_OUTCOME(504, "Gateway Timeout", false);
 
         private final int status;
@@ -74,12 +76,16 @@ final class Problem extends RuntimeException {
         }
     }
 
+    boolean is(Kind other) {
+        return kind == other;
+    }
+
     Map<String, Object> json() {
         return Json.of("type", kind.type, "title", kind.title, "status", kind.status, "detail", getMessage());
     }
 
     Ngsi.Response response() {
-        Map<String, String> headers = kind == Kind.UNAVAILABLE
+        Map<String, String> headers = is(Kind.UNAVAILABLE) || is(Kind.NOT_LEADING)
                 ? Map.of("Content-Type", Media.JSON.type, "Retry-After", "5")
                 : Map.of("Content-Type", Media.JSON.type);
         return new Ngsi.Response(kind.status, headers, Json.write(json()));

@@ -23,12 +23,14 @@ final class Scribe {
 
     private final Journal journal;
     private final Function<Entity, List<String>> shapes;
+    private final String node;
     private final Clock clock;
     private final ReentrantLock turn = new ReentrantLock(true);
 
-    Scribe(Journal journal, Function<Entity, List<String>> shapes, Clock clock) {
+    Scribe(Journal journal, Function<Entity, List<String>> shapes, String node, Clock clock) {
         this.journal = journal;
         this.shapes = shapes;
+        this.node = node;
         this.clock = clock;
     }
 
@@ -42,7 +44,7 @@ final class Scribe {
             throw Kind.FORBIDDEN.because("Only city operators and administrators write here. Nothing was changed.");
         }
         append(() -> {
-            Draft draft = new Draft(call, shapes, clock.instant());
+            Draft draft = new Draft(call, shapes, new Authors(call, node, clock.instant()));
             work.accept(draft);
             return draft.events();
         });
@@ -52,8 +54,7 @@ final class Scribe {
         awaitTurn();
         try {
             if (!journal.isWritable()) {
-                throw Kind.UNAVAILABLE.because("This node does not lead a quorum now. Nothing was changed. Send it to"
-                        + " the node that leads, or again in a few seconds.");
+                throw notLeading();
             }
             List<Event> events = work.get();
             if (!events.isEmpty()) {
@@ -62,6 +63,11 @@ final class Scribe {
         } finally {
             turn.unlock();
         }
+    }
+
+    static Problem notLeading() {
+        return Kind.NOT_LEADING.because("No node that runs the city leads a quorum now, as far as this one can tell."
+                + " Nothing was changed. Send it again in a few seconds, here or to another node.");
     }
 
     private void awaitTurn() {

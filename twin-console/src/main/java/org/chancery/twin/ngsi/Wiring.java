@@ -13,20 +13,8 @@ import org.chancery.twin.Terms;
  */
 final class Wiring {
 
-    private static final Set<String> TYPES = Set.of(
-            Terms.DISTRICT,
-            Terms.CORRIDOR,
-            Terms.ROAD,
-            Terms.SIGNAL,
-            Terms.SIGN,
-            Terms.BUS_LINE,
-            Terms.BUS,
-            Terms.DETECTOR,
-            Terms.AIR_STATION,
-            Terms.METER,
-            Terms.LAMP,
-            Terms.POST,
-            Terms.LICENCE);
+    /** Of the city's types, all others are wired: also one that is added. */
+    private static final Set<String> UNWIRED = Set.of(Terms.PARCEL, Terms.BUILDING, Terms.SCHOOL, Terms.COMPANY);
 
     /** With one of these, an entity of any type takes part. */
     private static final List<String> MARKS = List.of(Terms.ON_CORRIDOR, Terms.PERIOD, Terms.PERSONAL);
@@ -53,7 +41,8 @@ final class Wiring {
     }
 
     private static Optional<List<?>> of(Entity entity) {
-        return TYPES.contains(entity.type()) || MARKS.stream().anyMatch(entity.attributes()::containsKey)
+        boolean wired = Vocabulary.TYPES.contains(entity.type()) && !UNWIRED.contains(entity.type());
+        return wired || MARKS.stream().anyMatch(entity.attributes()::containsKey)
                 ? Optional.of(ATTRIBUTES.stream().map(entity.attributes()::get).toList())
                 : Optional.empty();
     }

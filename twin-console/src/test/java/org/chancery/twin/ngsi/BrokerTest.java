@@ -1,6 +1,7 @@
 package org.chancery.twin.ngsi;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.twin.ngsi.TrialCity.NOON;
 import static org.chancery.twin.ngsi.TrialCity.reading;
 
@@ -11,13 +12,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor.Role;
+import org.chancery.engine.EngineException;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
 import org.chancery.twin.Ngsi;
@@ -198,7 +203,30 @@ class BrokerTest {
         assertThat(entries.getFirst()).hasSize(2).last().isInstanceOf(Event.Described.class);
         Event.Kept note = (Event.Kept) entries.getFirst().getFirst();
         assertThat(note.key()).isEqualTo("urn:x:signed");
-        Caller.check(note.text().orElseThrow(), "{by:'song',organisation:'city',at:'2026-03-01T12:00:00Z'}");
+        Caller.check(note.text().orElseThrow(), "{by:'song',organisation:'city',node:'voter-1',at:'" + NOON + "'}");
+    }
+
+    @Test
+    void auditorsSeeWhoRewiredADevice_whateverIsWrittenAfterIt() {
+        Entity meter = Entity.of(Terms.METER, "hall").linking(Terms.OBSERVES, List.of("urn:ngsi-ld:Building:1"));
+        city.twin.describe(List.of(meter));
+        String at = " /entities/" + meter.id();
+        Caller administrator = operator.as(Caller.actor("gao", Role.ADMINISTRATOR));
+        Supplier<Ngsi.Authorship> seen = () -> city.broker.authorship(Caller.actor("xu", Role.AUDITOR), meter.id());
+        Function<String, Optional<Ngsi.Write>> by = person -> Optional.of(new Ngsi.Write(person, NOON));
+        assertThat(seen.get()).isEqualTo(new Ngsi.Authorship(Optional.empty(), Optional.empty()));
+
+        administrator.expect("PATCH" + at + " {observes:{object:'urn:ngsi-ld:Building:2'}}", "204");
+        operator.expect("PATCH" + at + " {name:'In the cellar'}", "204");
+        operator.expect("PATCH" + at + " {period:1}", "403");
+        String namesake = "{id:'" + meter.id() + "',type:'Subscription',entities:[{type:'None'}]," + city.to("/") + "}";
+        administrator.expect("POST /subscriptions " + namesake, "201");
+        assertThat(seen.get()).isEqualTo(new Ngsi.Authorship(by.apply("song"), by.apply("gao")));
+
+        operator.as(Caller.actor("he", Role.ADMINISTRATOR)).expect("DELETE" + at, "204");
+        assertThat(seen.get()).isEqualTo(new Ngsi.Authorship(by.apply("he"), by.apply("he")));
+        assertThatThrownBy(() -> city.broker.authorship(Caller.actor("wang", Role.CLERK), meter.id()))
+                .isInstanceOf(EngineException.NotPermitted.class);
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.console.clock.SetClock;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ControlRoom;
+import org.chancery.ledger.Members;
 import org.chancery.twin.Ngsi;
 import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
@@ -38,8 +39,12 @@ final class TrialCity implements AutoCloseable {
     }
 
     Broker broker(TrialTwin node, List<String> hosts) {
+        return broker(node, Optional.empty(), hosts);
+    }
+
+    Broker broker(TrialTwin node, Optional<Members> members, List<String> hosts) {
         Ngsi.Audience audience = new Ngsi.Audience(hosts, person -> Optional.ofNullable(accounts.get(person)));
-        return new Broker(node.journal(), node::mirror, graph::violations, audience, clock);
+        return new Broker(node.journal(), node::mirror, graph::violations, members, audience, clock);
     }
 
     static Reading reading(String device, String attribute, long minute, Object value, Quality quality) {
