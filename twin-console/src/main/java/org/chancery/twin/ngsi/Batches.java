@@ -72,7 +72,7 @@ record Batches(Scribe scribe) {
 
     /** @param created as the work fills it */
     private Response each(Call call, Set<String> created, BiConsumer<Draft, Object> work) {
-        List<?> items = Json.list(call.body(), "A batch");
+        List<?> items = call.batch();
         if (items.size() > MOST) {
             throw Problem.Kind.TOO_LARGE.because("A batch has at most " + MOST + " entities. Send it in parts.");
         }
@@ -83,7 +83,7 @@ record Batches(Scribe scribe) {
             for (Object item : items) {
                 Object id = item instanceof Map<?, ?> entity ? entity.get("id") : item;
                 try {
-                    work.accept(draft, item);
+                    work.accept(draft, Json.plain(item));
                     success.add(id);
                 } catch (Problem problem) {
                     errors.add(Json.of("entityId", id instanceof String ? id : "", "error", problem.json()));

@@ -164,6 +164,9 @@ public final class Broker implements Ngsi, AutoCloseable {
                 || path.equals("entities") && call.method().equals("DELETE")) {
             throw Problem.unsupported("This operation");
         }
+        if (path.equals("entities") && operations.get("entities/*").containsKey(call.method())) {
+            throw Problem.bad("The address lacks an entity's id.");
+        }
         if (methods.isEmpty()) {
             throw Problem.notFound("such address");
         }

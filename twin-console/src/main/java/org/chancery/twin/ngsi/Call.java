@@ -5,6 +5,7 @@ import static org.chancery.twin.ngsi.Problem.require;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -108,23 +109,27 @@ final class Call {
     /** Refuses all other parameters (6.3.20). {@code local} is always so: there are no other sources. */
     void offers(String... lists) {
         Set<String> offered = Set.of((String.join(" ", lists) + " local").trim().split(" +"));
-        parameters.keySet().forEach(name -> among(name, offered, "The parameter "));
+        requireAmong(parameters.keySet(), offered, "The parameter ");
     }
 
     /** The items of a parameter such as {@code options}. */
     Set<String> choices(String name, String... offered) {
-        return items(name).stream()
-                .map(item -> among(item, Set.of(offered), name + "="))
-                .collect(Collectors.toSet());
+        requireAmong(items(name), Set.of(offered), name + "=");
+        return Set.copyOf(items(name));
     }
 
-    private static String among(String given, Set<String> offered, String what) {
-        if (offered.contains(given)) {
-            return given;
+    /** What is invalid is told before what is only not offered. */
+    private static void requireAmong(Collection<String> given, Set<String> offered, String what) {
+        List<String> others =
+                given.stream().filter(one -> !offered.contains(one)).toList();
+        for (String other : others) {
+            if (!OF_THE_STANDARD.contains(other)) {
+                throw Kind.INVALID_REQUEST.because(what + other + " is not known for this operation.");
+            }
         }
-        throw OF_THE_STANDARD.contains(given)
-                ? Problem.unsupported(what + given)
-                : Kind.INVALID_REQUEST.because(what + given + " is not known for this operation.");
+        if (!others.isEmpty()) {
+            throw Problem.unsupported(what + others.getFirst());
+        }
     }
 
     Optional<String> parameter(String name) {
@@ -172,7 +177,20 @@ final class Call {
         return header("content-type").orElse("").split(";", 2)[0].trim().toLowerCase(Locale.ROOT);
     }
 
+    /** One document. */
     Object body() {
+        if (Json.parse(bytes(), Kind.INVALID_REQUEST) instanceof Map<?, ?> document) {
+            return document;
+        }
+        throw Kind.INVALID_REQUEST.because("The body must be a JSON object.");
+    }
+
+    /** Each item has still to be made {@linkplain Json#plain plain}: one that is not fails alone. */
+    List<?> batch() {
+        return Json.list(Json.raw(bytes(), Kind.INVALID_REQUEST), "A batch");
+    }
+
+    private byte[] bytes() {
         boolean patch = method().equals("PATCH") && contentType().equals("application/merge-patch+json");
         if (!patch && Media.called(contentType()).filter(PLAIN::contains).isEmpty()) {
             throw Kind.MEDIA_TYPE.because("A body is application/json or application/ld+json.");
@@ -180,7 +198,7 @@ final class Call {
         if (request.body().length > Ngsi.MOST_BYTES) {
             throw Kind.TOO_LARGE.because("A body has at most " + Ngsi.MOST_BYTES + " bytes. Send it in parts.");
         }
-        return Json.parse(request.body(), Kind.INVALID_REQUEST);
+        return request.body();
     }
 
     /** That of the {@code Link} header, or else the city's (6.3.5). */

@@ -58,8 +58,6 @@ record Change(Optional<Entity> before, Optional<Entity> after, List<Event> news)
             return true;
         }
         return attributes().entrySet().stream()
-                .anyMatch(it -> subscription.triggers().contains(it.getValue())
-                        && (subscription.watched().isEmpty()
-                                || subscription.watched().contains(it.getKey())));
+                .anyMatch(it -> subscription.triggers().contains(it.getValue()) && subscription.watches(it.getKey()));
     }
 }

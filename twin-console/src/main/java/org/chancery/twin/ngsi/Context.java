@@ -1,8 +1,10 @@
 package org.chancery.twin.ngsi;
 
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.chancery.twin.Ngsi;
 
 /**
@@ -33,6 +35,12 @@ record Context(Map<String, String> terms, Object source) {
         return STORED.term(iri).orElse(iri);
     }
 
+    /** Likewise, where the keywords of an entity are a caller's mistake. */
+    String named(String term) {
+        Problem.require(!term.equals("id") && !term.equals("type"), term + " is a keyword, and no name.");
+        return stored(term);
+    }
+
     /** What the caller calls it. */
     String shown(String stored) {
         String iri = iri(stored);
@@ -60,7 +68,7 @@ record Context(Map<String, String> terms, Object source) {
     }
 
     private String expanded(String term) {
-        String defined = Vocabulary.CORE_TERMS.getOrDefault(term, terms.get(term));
+        String defined = defined(term, terms);
         if (defined != null) {
             return defined;
         }
@@ -69,8 +77,14 @@ record Context(Map<String, String> terms, Object source) {
 
     static String unprefixed(String name, Map<String, String> terms) {
         int colon = name.indexOf(':');
-        String prefix = colon < 0 || name.startsWith("//", colon + 1) ? null : terms.get(name.substring(0, colon));
+        String prefix =
+                colon < 0 || name.startsWith("//", colon + 1) ? null : defined(name.substring(0, colon), terms);
         return prefix != null && isPrefix(prefix) ? prefix + name.substring(colon + 1) : name;
+    }
+
+    /** @return null if no context defines it */
+    private static String defined(String term, Map<String, String> terms) {
+        return Vocabulary.CORE_TERMS.getOrDefault(term, terms.get(term));
     }
 
     private static boolean isPrefix(String iri) {
@@ -93,9 +107,10 @@ record Context(Map<String, String> terms, Object source) {
     }
 
     private Optional<String> prefixed(String iri) {
-        return terms.entrySet().stream()
+        return Stream.concat(Vocabulary.CORE_TERMS.entrySet().stream(), terms.entrySet().stream())
                 .filter(term -> isPrefix(term.getValue()) && iri.startsWith(term.getValue()))
                 .map(term -> term.getKey() + ":" + iri.substring(term.getValue().length()))
-                .min(String::compareTo);
+                .filter(name -> expanded(name).equals(iri))
+                .min(Comparator.comparing(String::length).thenComparing(String::compareTo));
     }
 }

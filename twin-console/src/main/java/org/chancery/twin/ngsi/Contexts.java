@@ -12,12 +12,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.twin.Mirror;
+import org.chancery.twin.Ngsi;
 import org.chancery.twin.Ngsi.Response;
 
 /** The contexts that are known here: two built in, and those that callers had hosted (5.13). None is ever fetched. */
 final class Contexts {
 
     private static final String SHELF = "ngsi-contexts";
+    private static final String HOSTED = "Hosted";
     private static final int MOST_HOSTED = 100;
     private static final int MOST_TERMS = 2000;
     private static final int MOST_PARTS = 16;
@@ -98,33 +100,58 @@ final class Contexts {
     Response add(Call call) {
         call.offers();
         Object source = Json.object(call.body(), "The body").get("@context");
-        require(source != null, "The body must have an @context.");
+        if (source == null) {
+            throw Problem.Kind.INVALID_REQUEST.because("The body must have an @context.");
+        }
         resolve(source, call.mirror());
         String name = UUID.randomUUID().toString();
         scribe.write(call, draft -> draft.keep(SHELF, name, source, MOST_HOSTED));
         return call.created("jsonldContexts", name);
     }
 
-    /** 5.13.3 */
+    /** 5.13.3. All are hosted. */
     Response list(Call call) {
-        call.offers();
+        call.offers("details kind");
+        String kind = call.parameter("kind").orElse(HOSTED);
+        require(kind.matches("Hosted|Cached|ImplicitlyCreated"), "kind is Hosted, Cached or ImplicitlyCreated.");
+        boolean details = call.flag("details");
         return Call.plain(
                 200,
                 Stream.concat(Stream.of("core", "city"), call.mirror().kept(SHELF).keySet().stream())
-                        .map(name -> call.site() + Context.PATH + name)
+                        .filter(name -> kind.equals(HOSTED))
+                        .map(name -> details ? details(call, name) : address(call, name))
                         .toList());
+    }
+
+    private static String address(Call call, String name) {
+        return call.site() + Context.PATH + name;
+    }
+
+    /** Those that are built in are as old as the journal. */
+    private static Map<String, Object> details(Call call, String name) {
+        Map<String, Object> json = Json.of("URL", address(call, name), "localId", name, "kind", HOSTED);
+        Authors.last(call.mirror(), Authors.ofDocument(SHELF, name))
+                .map(Ngsi.Write::at)
+                .or(call.mirror()::since)
+                .ifPresent(at -> json.put("createdAt", at.toString()));
+        return json;
     }
 
     /** 5.13.4 */
     Response serve(Call call) {
-        call.offers();
+        call.offers("details");
         Object source = called(call.segment(1), call.mirror()).orElseThrow(() -> Problem.notFound("such @context"));
-        return new Response(200, Map.of("Content-Type", Media.JSON_LD.type), Json.write(Map.of("@context", source)));
+        if (call.flag("details")) {
+            return Call.plain(200, details(call, call.segment(1)));
+        }
+        Map<String, String> type = Map.of("Content-Type", call.accepted(Call.PLAIN).type);
+        return new Response(200, type, Json.write(Map.of("@context", source)));
     }
 
     /** 5.13.5. Subscriptions keep the terms that they were made with. */
     Response delete(Call call) {
-        call.offers();
+        call.offers("reload");
+        require(!call.flag("reload"), "Contexts are hosted here, not fetched: none can be reloaded.");
         String name = call.segment(1);
         require(Vocabulary.context(name).isEmpty(), "The contexts core and city are built in.");
         scribe.write(call, draft -> {

@@ -3,10 +3,13 @@ package org.chancery.twin.ngsi;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Ngsi.Response;
 import org.chancery.twin.State;
@@ -46,13 +49,7 @@ final class Discovery {
     }
 
     static Response types(Call call) {
-        call.offers("details");
-        Discovery all = ofAll(call);
-        return call.found(
-                call.flag("details")
-                        ? all.types.keySet().stream().map(all::type).toList()
-                        : all.list("EntityTypeList", "typeList", all.types),
-                all.context);
+        return listed(call, all -> all.types, Discovery::type, "EntityTypeList", "typeList");
     }
 
     static Response type(Call call) {
@@ -68,18 +65,19 @@ final class Discovery {
         json.put("entityCount", some.types.get(type).count);
         json.put(
                 "attributeDetails",
-                some.attributes.keySet().stream().map(some::attribute).toList());
+                some.attributes.keySet().stream()
+                        .map(name -> some.attribute(name, "attributeTypes"))
+                        .toList());
         return call.found(json, context);
     }
 
     static Response attributes(Call call) {
-        call.offers("details");
-        Discovery all = ofAll(call);
-        return call.found(
-                call.flag("details")
-                        ? all.attributes.keySet().stream().map(all::attribute).toList()
-                        : all.list("AttributeList", "attributeList", all.attributes),
-                all.context);
+        return listed(
+                call,
+                all -> all.attributes,
+                (all, name) -> all.attribute(name, "typeNames"),
+                "AttributeList",
+                "attributeList");
     }
 
     static Response attribute(Call call) {
@@ -89,11 +87,24 @@ final class Discovery {
         if (!all.attributes.containsKey(name)) {
             throw Problem.notFound("attribute of this name");
         }
-        return call.found(all.attribute(name), all.context);
+        return call.found(all.attribute(name, "attributeCount", "attributeTypes", "typeNames"), all.context);
     }
 
-    private Map<String, Object> list(String type, String member, SortedMap<String, Use> uses) {
-        return Json.of("id", "urn:ngsi-ld:" + type + ":city", "type", type, member, shown(uses.keySet()));
+    /** With {@code details} each is described; otherwise their names are the member of one document of this type. */
+    private static Response listed(
+            Call call,
+            Function<Discovery, SortedMap<String, Use>> uses,
+            BiFunction<Discovery, String, Object> described,
+            String type,
+            String member) {
+        call.offers("details");
+        Discovery all = ofAll(call);
+        Set<String> names = uses.apply(all).keySet();
+        return call.found(
+                call.flag("details")
+                        ? names.stream().map(name -> described.apply(all, name)).toList()
+                        : Json.of("id", "urn:ngsi-ld:" + type + ":city", "type", type, member, all.shown(names)),
+                all.context);
     }
 
     private Map<String, Object> type(String name) {
@@ -102,10 +113,13 @@ final class Discovery {
         return json;
     }
 
-    private Map<String, Object> attribute(String name) {
+    /** @param members of 5.2.28; each operation tells others */
+    private Map<String, Object> attribute(String name, String... members) {
         Use use = attributes.get(name);
+        Map<String, Object> all =
+                Json.of("attributeCount", use.count, "attributeTypes", use.kinds, "typeNames", shown(use.others));
         Map<String, Object> json = head(name, "Attribute", "attributeName");
-        json.putAll(Json.of("attributeCount", use.count, "attributeTypes", use.kinds, "typeNames", shown(use.others)));
+        List.of(members).forEach(member -> json.put(member, all.get(member)));
         return json;
     }
 

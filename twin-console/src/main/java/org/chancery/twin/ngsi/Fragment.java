@@ -46,7 +46,7 @@ record Fragment(
         if (types.size() > 1) {
             throw Problem.unsupported("An entity with several types");
         }
-        return context.stored(Json.text(types.getFirst(), "type"));
+        return context.named(Json.text(types.getFirst(), "type"));
     }
 
     String requiredId() {

@@ -1,13 +1,14 @@
 package org.chancery.twin.ngsi;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.twin.Attribute;
-import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
@@ -15,7 +16,7 @@ import org.locationtech.jts.geom.util.AffineTransformation;
 import org.locationtech.jts.operation.distance.DistanceOp;
 
 /** The geoquery language (4.10). */
-record GeoQuery(String property, Predicate<Geometry> relation) implements Predicate<Entity> {
+record GeoQuery(String property, Predicate<Geometry> relation) {
 
     static final String PARAMETERS = "georel geometry coordinates geoproperty";
 
@@ -67,9 +68,9 @@ record GeoQuery(String property, Predicate<Geometry> relation) implements Predic
         return 2 * EARTH_RADIUS_METRES * Math.asin(Math.min(1, Math.sqrt(haversine)));
     }
 
-    @Override
-    public boolean test(Entity entity) {
-        return entity.attributes().get(property) instanceof Attribute.GeoProperty place
-                && relation.test(place.geometry());
+    /** @param instances as for {@link Q#holds} */
+    boolean holds(Function<String, List<Attribute>> instances) {
+        return instances.apply(property).stream()
+                .anyMatch(it -> it instanceof Attribute.GeoProperty place && relation.test(place.geometry()));
     }
 }

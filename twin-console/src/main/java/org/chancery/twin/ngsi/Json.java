@@ -40,15 +40,20 @@ final class Json {
 
     /** What a caller sent. */
     static Object parse(byte[] json, Problem.Kind ifBroken) {
+        return plain(raw(json, ifBroken));
+    }
+
+    /** Not {@link #plain} yet, and perhaps {@code null}. */
+    static Object raw(byte[] json, Problem.Kind ifBroken) {
         try {
-            return plain(FOREIGN.readValue(json, Object.class));
+            return FOREIGN.readValue(json, Object.class);
         } catch (JacksonException e) {
             throw ifBroken.because("This is not JSON with unique members and at most " + DEEPEST + " levels.");
         }
     }
 
     /** Only what every node reads back from the journal as it was written. */
-    private static Object plain(Object json) {
+    static Object plain(Object json) {
         return switch (json) {
             case null -> throw Problem.bad("null is no value; " + NULL + " takes a member away.");
             case Map<?, ?> members -> {

@@ -7,8 +7,13 @@ import com.hivemq.client.mqtt.MqttClientBuilder;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt3.Mqtt3AsyncClient;
 import com.hivemq.client.mqtt.mqtt3.Mqtt3ClientBuilder;
+import com.hivemq.client.mqtt.mqtt3.message.auth.Mqtt3SimpleAuth;
+import com.hivemq.client.mqtt.mqtt3.message.publish.Mqtt3Publish;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5AsyncClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5ClientBuilder;
+import com.hivemq.client.mqtt.mqtt5.message.auth.Mqtt5SimpleAuth;
+import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
+import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5PublishResult;
 import java.net.URLDecoder;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +33,14 @@ final class MqttPublication {
             String[] parts = userInfo.replace("+", "%2B").split(":", 2);
             String password = parts.length > 1 ? URLDecoder.decode(parts[1], UTF_8) : "";
             return new Login(URLDecoder.decode(parts[0], UTF_8), password.getBytes(UTF_8));
+        }
+
+        Mqtt5SimpleAuth five() {
+            return Mqtt5SimpleAuth.builder().username(user).password(password).build();
+        }
+
+        Mqtt3SimpleAuth three() {
+            return Mqtt3SimpleAuth.builder().username(user).password(password).build();
         }
     }
 
@@ -50,40 +63,32 @@ final class MqttPublication {
         String topic = endpoint.uri().getPath().substring(1);
         MqttQos qos = MqttQos.fromCode(endpoint.qos());
         byte[] payload = message.getBytes(UTF_8);
+        // the library's two versions share no type from here on
         if (endpoint.mqtt5()) {
             Mqtt5ClientBuilder five = builder.useMqttVersion5();
-            login.ifPresent(it -> five.simpleAuth()
-                    .username(it.user())
-                    .password(it.password())
-                    .applySimpleAuth());
+            login.map(Login::five).ifPresent(five::simpleAuth);
             Mqtt5AsyncClient client = five.buildAsync();
+            Mqtt5Publish packet =
+                    Mqtt5Publish.builder().topic(topic).qos(qos).payload(payload).build();
             once(
                     client.connect(),
-                    () -> client.publishWith()
-                            .topic(topic)
-                            .qos(qos)
-                            .payload(payload)
-                            .send()
-                            .thenCompose(result -> result.getError()
-                                    .map(CompletableFuture::failedFuture)
-                                    .orElse(CompletableFuture.completedFuture(result))),
+                    () -> client.publish(packet).thenCompose(MqttPublication::accepted),
                     client::disconnect);
         } else {
             Mqtt3ClientBuilder three = builder.useMqttVersion3();
-            login.ifPresent(it -> three.simpleAuth()
-                    .username(it.user())
-                    .password(it.password())
-                    .applySimpleAuth());
+            login.map(Login::three).ifPresent(three::simpleAuth);
             Mqtt3AsyncClient client = three.buildAsync();
-            once(
-                    client.connect(),
-                    () -> client.publishWith()
-                            .topic(topic)
-                            .qos(qos)
-                            .payload(payload)
-                            .send(),
-                    client::disconnect);
+            Mqtt3Publish packet =
+                    Mqtt3Publish.builder().topic(topic).qos(qos).payload(payload).build();
+            once(client.connect(), () -> client.publish(packet), client::disconnect);
         }
+    }
+
+    /** Version 5 tells a refusal in its result. */
+    private static CompletableFuture<?> accepted(Mqtt5PublishResult result) {
+        return result.getError()
+                .map(CompletableFuture::failedFuture)
+                .orElse(CompletableFuture.completedFuture(result));
     }
 
     private static void once(

@@ -21,7 +21,7 @@ record Notice(Entity portrait, Optional<Change> change, Instant at) {
         Map<String, Object> more = gone ? Json.of("deletedAt", at.toString()) : Json.of();
         if (subscription.triggers().contains(Trigger.ATTRIBUTE_DELETED)) {
             change.ifPresent(it -> it.attributes().forEach((name, fate) -> {
-                if (fate == Trigger.ATTRIBUTE_DELETED && shape.shows(name)) {
+                if (fate == Trigger.ATTRIBUTE_DELETED && subscription.watches(name) && shape.shows(name)) {
                     String type = Attributes.type(
                             it.before().orElseThrow().attributes().get(name));
                     Object none = type.equals("LanguageProperty") ? Map.of("@none", Json.NULL) : Json.NULL;
@@ -31,9 +31,12 @@ record Notice(Entity portrait, Optional<Change> change, Instant at) {
                 }
             }));
         }
-        boolean feature = subscription.endpoint().accept() == Media.GEO_JSON;
         Map<String, Object> members = shape.json(shown);
         members.putAll(more);
-        return feature ? Representation.feature(members, portrait, Terms.LOCATION) : members;
+        return switch (subscription.endpoint().accept()) {
+            case JSON -> members;
+            case JSON_LD -> shape.context().within(members);
+            case GEO_JSON -> Representation.feature(members, portrait, Terms.LOCATION);
+        };
     }
 }

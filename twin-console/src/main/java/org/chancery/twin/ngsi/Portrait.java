@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.chancery.twin.Attribute;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
@@ -42,14 +43,23 @@ final class Portrait {
         Map<String, Attribute> all = new LinkedHashMap<>(entity.attributes());
         reported.forEach((name, reading) -> all.put(name, attribute(reading)));
         desired.forEach((name, order) -> all.put(Vocabulary.desired(name), attribute(order)));
-        if (reported.get(Terms.LONGITUDE) instanceof Reading east
-                && reported.get(Terms.LATITUDE) instanceof Reading north
-                && east.value() instanceof Double x
-                && north.value() instanceof Double y) {
-            Map<String, Object> when = Map.of("observedAt", east.at().toString());
-            all.put(Terms.LOCATION, new Attribute.GeoProperty(Geometries.point(x, y), when));
+        if (moves(reported)) {
+            place(reported.get(Terms.LONGITUDE), reported.get(Terms.LATITUDE))
+                    .ifPresent(place -> all.put(Terms.LOCATION, place));
         }
         return new Entity(entity.id(), entity.type(), all);
+    }
+
+    /** Whether a device reports where it is. */
+    static boolean moves(Map<String, Reading> reported) {
+        return reported.containsKey(Terms.LONGITUDE) && reported.containsKey(Terms.LATITUDE);
+    }
+
+    static Optional<Attribute> place(Reading east, Reading north) {
+        return east.value() instanceof Double x && north.value() instanceof Double y
+                ? Optional.of(new Attribute.GeoProperty(
+                        Geometries.point(x, y), Map.of("observedAt", east.at().toString())))
+                : Optional.empty();
     }
 
     static boolean counts(Reading reading) {

@@ -1,7 +1,9 @@
 package org.chancery.twin.ngsi;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.chancery.twin.ngsi.Problem.require;
 
+import java.net.URLDecoder;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -30,8 +32,8 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
     /** Of the machine, not of the city: it bounds work. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** 5.2.33. No types, or no ids, is any. */
-    record Selector(Set<String> types, Set<String> ids, Optional<Regex> pattern) {
+    /** 5.2.33. No ids is any. @param types empty for any */
+    record Selector(Optional<Set<String>> types, Set<String> ids, Optional<Regex> pattern) {
 
         static Selector read(Object json, Context context) {
             Map<String, Object> members = Json.object(json, "an entity selector", Set.of("type", "id", "idPattern"));
@@ -43,20 +45,32 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
                     Json.member(members, "idPattern").map(pattern -> new Regex(Json.text(pattern, "idPattern"))));
         }
 
-        /** Of the selection language (4.17), what can hold of entities that have one type. */
-        static Set<String> types(String selection, Context context) {
-            if (selection.contains(";")) {
-                throw Problem.unsupported("An entity with several types");
+        /** An entity has one type, so it has all that an alternative names only if those are the same. */
+        private static Optional<Set<String>> types(String selection, Context context) {
+            if (selection.equals("*")) {
+                return Optional.empty();
             }
-            return selection.equals("*") ? Set.of() : stored(alternatives(selection), context);
+            return Optional.of(alternatives(selection).stream()
+                    .map(all -> stored(all, context))
+                    .filter(all -> all.size() == 1)
+                    .flatMap(Set::stream)
+                    .collect(Collectors.toSet()));
         }
 
-        static List<String> alternatives(String selection) {
-            return List.of(selection.replaceAll("[()]", "").split("[,|]", -1));
+        /** The selection language (4.17): an entity is to have all the types of one of these. */
+        static List<List<String>> alternatives(String selection) {
+            List<String> parts = List.of(selection.split("[,|]", -1));
+            requireFew(parts);
+            require(
+                    !selection.contains(";") || parts.stream().allMatch(part -> part.matches("\\([^()]+\\)|[^()]+")),
+                    "A selection of types is written (A;B),C: no 'or' stands within an 'and'.");
+            return parts.stream()
+                    .map(part -> List.of(part.replaceAll("[()]", "").split(";", -1)))
+                    .toList();
         }
 
         boolean takes(Entity entity) {
-            return (types.isEmpty() || types.contains(entity.type()))
+            return types.map(some -> some.contains(entity.type())).orElse(true)
                     && (ids.isEmpty() || ids.contains(entity.id()))
                     && pattern.map(regex -> regex.test(entity.id())).orElse(true);
         }
@@ -94,8 +108,13 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
         return new Selection(
                 entities.stream().map(one -> Selector.read(one, context)).toList(),
                 names(json, "attrs", context),
-                Json.member(json, "q").map(q -> QParser.parse(Json.text(q, "q"), context)),
+                Json.member(json, "q").map(q -> QParser.parse(decoded(Json.text(q, "q")), context)),
                 Json.member(json, "geoQ").map(geo -> GeoQuery.read(geo, context)));
+    }
+
+    /** In a body, too, {@code q} may be percent-encoded. A plus, and a per cent sign that begins no escape, stay. */
+    private static String decoded(String q) {
+        return URLDecoder.decode(q.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
     }
 
     static Set<String> names(Map<String, Object> json, String member, Context context) {
@@ -105,10 +124,14 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
     }
 
     static Set<String> stored(List<String> terms, Context context) {
-        if (terms.size() > MOST_SELECTORS) {
+        requireFew(terms);
+        return terms.stream().map(context::named).collect(Collectors.toSet());
+    }
+
+    private static void requireFew(List<String> names) {
+        if (names.size() > MOST_SELECTORS) {
             throw Problem.Kind.TOO_COMPLEX.because("A list has at most " + MOST_SELECTORS + " names.");
         }
-        return terms.stream().map(context::stored).collect(Collectors.toSet());
     }
 
     private Selection narrowed(boolean already) {
@@ -125,11 +148,12 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
 
     boolean holdsOf(Entity portrait) {
         return (attributes.isEmpty() || attributes.stream().anyMatch(portrait.attributes()::containsKey))
-                && holdsOf(portrait, name -> present(portrait, name));
+                && holdsOf(name -> present(portrait, name));
     }
 
-    boolean holdsOf(Entity portrait, Function<String, List<Attribute>> instances) {
-        return geo.map(query -> query.test(portrait)).orElse(true)
+    /** @param instances as for {@link Q#holds} */
+    boolean holdsOf(Function<String, List<Attribute>> instances) {
+        return geo.map(query -> query.holds(instances)).orElse(true)
                 && q.map(condition -> condition.holds(instances)).orElse(true);
     }
 
@@ -150,8 +174,7 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
     }
 
     private Collection<Entity> candidates(State state) {
-        return selectors.size() == 1 && selectors.getFirst().types().size() == 1
-                ? state.ofType(selectors.getFirst().types().iterator().next())
-                : state.entities();
+        Set<String> types = selectors.size() == 1 ? selectors.getFirst().types().orElse(Set.of()) : Set.of();
+        return types.size() == 1 ? state.ofType(types.iterator().next()) : state.entities();
     }
 }

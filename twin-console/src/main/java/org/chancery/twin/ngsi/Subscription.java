@@ -132,6 +132,10 @@ record Subscription(
         });
     }
 
+    boolean watches(String attribute) {
+        return watched.isEmpty() || watched.contains(attribute);
+    }
+
     boolean isActive(Instant now) {
         return status(now).equals("active");
     }

@@ -150,7 +150,10 @@ record Subscriptions(Scribe scribe, Notifier notifier, List<String> hosts, Clock
         UnaryOperator<Object> attributes = all ->
                 Json.texts(all, "A list of attributes").stream().map(names).toList();
         UnaryOperator<Object> types = all -> Selection.Selector.alternatives(Json.text(all, "type")).stream()
-                .map(type -> type.equals("*") || type.contains(";") ? type : names.apply(type))
+                .map(each -> each.stream()
+                        .map(type -> type.equals("*") ? type : names.apply(type))
+                        .toList())
+                .map(each -> each.size() == 1 ? each.getFirst() : "(" + String.join(";", each) + ")")
                 .collect(Collectors.joining(","));
         Map<String, Object> json = changed(members, "watchedAttributes", attributes);
         json = changed(json, "notification", it -> changed(it, "attributes", attributes));

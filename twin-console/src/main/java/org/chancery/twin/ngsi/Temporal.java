@@ -3,6 +3,7 @@ package org.chancery.twin.ngsi;
 import static org.chancery.twin.ngsi.Problem.require;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.chancery.twin.Attribute;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Ngsi.Response;
 import org.chancery.twin.Reading;
+import org.chancery.twin.Terms;
 
 /** What devices reported over time (4.11, 5.7.3, 5.7.4), without the readings that were rejected. One per request. */
 final class Temporal {
@@ -94,29 +96,49 @@ final class Temporal {
                 call,
                 entity -> Optional.of(entity)
                         .filter(temporal::hasReported)
-                        .filter(any -> selection.holdsOf(entity, name -> temporal.instances(entity, name))));
+                        .filter(any -> selection.holdsOf(name -> temporal.instances(entity, name))));
         return Call.found(page.items().stream().map(temporal::json).toList(), temporal.media, context, page.headers());
     }
 
-    private Set<String> reported(Entity entity) {
-        Set<String> names =
-                new TreeSet<>(call.mirror().now().reported(entity.id()).keySet());
-        names.removeIf(name -> entity.isPersonal() || !attributes.isEmpty() && !attributes.contains(name));
-        return names;
+    /** The attributes that have a past. */
+    private Set<String> live(Entity entity) {
+        Map<String, Reading> reported = call.mirror().now().reported(entity.id());
+        Set<String> names = new TreeSet<>(reported.keySet());
+        if (Portrait.moves(reported)) {
+            names.add(Terms.LOCATION);
+        }
+        return entity.isPersonal() ? Set.of() : names;
+    }
+
+    /** Those of them that are asked for. */
+    private List<String> reported(Entity entity) {
+        return live(entity).stream()
+                .filter(name -> attributes.isEmpty() || attributes.contains(name))
+                .toList();
     }
 
     private boolean hasReported(Entity entity) {
-        return reported(entity).stream()
-                .anyMatch(name -> !newest(entity, name, 1).isEmpty());
+        return reported(entity).stream().anyMatch(name -> !past(entity, name, 1).isEmpty());
     }
 
-    /** For {@code q}: the readings of the span, or what is described now. */
+    /** For {@code q} and a geoquery: the readings of the span, or what is described now. */
     private List<Attribute> instances(Entity entity, String name) {
-        return call.mirror().now().reported(entity.id()).containsKey(name)
-                ? newest(entity, name, Integer.MAX_VALUE).stream()
-                        .map(Portrait::attribute)
-                        .toList()
-                : Selection.present(entity, name);
+        return live(entity).contains(name) ? past(entity, name, Integer.MAX_VALUE) : Selection.present(entity, name);
+    }
+
+    /** Oldest first. A place is a longitude and a latitude of one moment. */
+    private List<Attribute> past(Entity entity, String name, int wanted) {
+        if (!name.equals(Terms.LOCATION)) {
+            return newest(entity, name, wanted).stream()
+                    .map(Portrait::attribute)
+                    .toList();
+        }
+        Map<Instant, Reading> norths = new HashMap<>();
+        newest(entity, Terms.LATITUDE, wanted).forEach(north -> norths.put(north.at(), north));
+        return newest(entity, Terms.LONGITUDE, wanted).stream()
+                .filter(east -> norths.containsKey(east.at()))
+                .flatMap(east -> Portrait.place(east, norths.get(east.at())).stream())
+                .toList();
     }
 
     /** Oldest first. History does not pass over rejected readings, so it is asked for more until they are made up for. */
@@ -139,24 +161,25 @@ final class Temporal {
     private Map<String, Object> json(Entity entity) {
         Map<String, Object> json = Json.of("id", entity.id(), "type", context.shown(entity.type()));
         for (String name : reported(entity)) {
-            List<Reading> readings = newest(entity, name, lastN.orElse(Integer.MAX_VALUE));
+            List<Attribute> readings = past(entity, name, lastN.orElse(Integer.MAX_VALUE));
             told += readings.size();
             if (told > MOST_IN_AN_ANSWER) {
                 throw tooMany();
             }
             if (!readings.isEmpty()) {
                 List<?> instances = readings.stream().map(this::instance).toList();
-                json.put(
-                        context.shown(name), simplified ? Json.of("type", "Property", "values", instances) : instances);
+                String type = Attributes.type(readings.getFirst());
+                json.put(context.shown(name), simplified ? Json.of("type", type, "values", instances) : instances);
             }
         }
         return json;
     }
 
-    private Object instance(Reading reading) {
+    private Object instance(Attribute reading) {
+        Map<String, Object> json = Attributes.json(reading);
         return simplified
-                ? List.of(reading.value(), reading.at().toString())
-                : Attributes.renamed(Attributes.json(Portrait.attribute(reading)), context::shown);
+                ? List.of(json.get("value"), json.get("observedAt"))
+                : Attributes.renamed(json, context::shown);
     }
 
     private static Problem tooMany() {

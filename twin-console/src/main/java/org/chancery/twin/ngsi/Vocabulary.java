@@ -63,8 +63,8 @@ public final class Vocabulary {
             .flatMap(names -> names)
             .toList());
 
-    private static final List<String> DESCRIBED = List.of(
-            Terms.NAME,
+    /** See {@link Wiring}. */
+    static final List<String> WIRING = List.of(
             Terms.PERSONAL,
             Terms.PERIOD,
             Terms.IN_DISTRICT,
@@ -76,11 +76,14 @@ public final class Vocabulary {
             Terms.OBSERVES,
             Terms.NEIGHBOURS,
             Terms.ENTRY,
+            Terms.MEASURE);
+
+    private static final List<String> DESCRIBED = List.of(
+            Terms.NAME,
             Terms.SPEED_LIMIT,
             Terms.HEIGHT,
             Terms.USE,
             Terms.SECTOR,
-            Terms.MEASURE,
             Terms.CREDIT_CODE,
             Terms.BUSINESS_SCOPE,
             Terms.REGISTER,
@@ -93,16 +96,17 @@ public final class Vocabulary {
 
     static final Map<String, String> CITY_TERMS = new TreeMap<>();
 
-    /** Those terms of the core context that may name a type or an attribute. No other context changes them. */
+    /** Those terms of the core context that may name a type or an attribute, and its prefix. They never change. */
     static final Map<String, String> CORE_TERMS = new TreeMap<>(
             Map.of("description", "http://purl.org/dc/terms/description", "title", "http://purl.org/dc/terms/title"));
 
     static {
-        Stream.of(TYPES, LIVE, DESCRIBED)
+        Stream.of(TYPES, LIVE, WIRING, DESCRIBED)
                 .flatMap(terms -> terms.stream())
                 .forEach(term -> CITY_TERMS.put(term, Terms.NAMESPACE + term));
         List.of(Terms.LOCATION, "observationSpace", "operationSpace", "status", "reason")
                 .forEach(term -> CORE_TERMS.put(term, NGSI_LD + term));
+        CORE_TERMS.put("ngsi-ld", NGSI_LD);
     }
 
     private Vocabulary() {}

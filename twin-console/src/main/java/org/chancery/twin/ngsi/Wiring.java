@@ -19,20 +19,6 @@ final class Wiring {
     /** With one of these, an entity of any type takes part. */
     private static final List<String> MARKS = List.of(Terms.ON_CORRIDOR, Terms.PERIOD, Terms.PERSONAL);
 
-    private static final List<String> ATTRIBUTES = List.of(
-            Terms.PERSONAL,
-            Terms.PERIOD,
-            Terms.IN_DISTRICT,
-            Terms.ON_CORRIDOR,
-            Terms.ENDS_AT,
-            Terms.IN_BUILDING,
-            Terms.ON_PARCEL,
-            Terms.HOLDER,
-            Terms.OBSERVES,
-            Terms.NEIGHBOURS,
-            Terms.ENTRY,
-            Terms.MEASURE);
-
     private Wiring() {}
 
     /** Each is empty where there is no such entity. */
@@ -43,7 +29,9 @@ final class Wiring {
     private static Optional<List<?>> of(Entity entity) {
         boolean wired = Vocabulary.TYPES.contains(entity.type()) && !UNWIRED.contains(entity.type());
         return wired || MARKS.stream().anyMatch(entity.attributes()::containsKey)
-                ? Optional.of(ATTRIBUTES.stream().map(entity.attributes()::get).toList())
+                ? Optional.of(Vocabulary.WIRING.stream()
+                        .map(entity.attributes()::get)
+                        .toList())
                 : Optional.empty();
     }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.chancery.engine.Actor.Role;
 import org.chancery.twin.Entity;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -119,6 +120,20 @@ class MqttPublicationTest {
         change(user, "");
 
         assertThat(next().getTopic()).hasToString("city/halls");
+    }
+
+    /** Whether that port is free on this machine is not for a test to say. */
+    @Test
+    @DisplayName("058_01 (7.2) Without a port it goes to the default one")
+    void withoutAPort() {
+        city.operator.expect(
+                "POST /subscriptions {id:'urn:x:s',type:'Subscription',entities:[{type:'None'}],"
+                        + "notification:{endpoint:{uri:'mqtt://127.0.0.1/city/halls'}}}",
+                "201");
+
+        city.operator
+                .as(Caller.actor("xu", Role.AUDITOR))
+                .expect(LOOK, "200 {notification:{endpoint:{uri:'mqtt://127.0.0.1:1883'}}}");
     }
 
     @ParameterizedTest(name = "058_02 (7.2) It arrives with QoS {0}")

@@ -20,6 +20,7 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
 import org.chancery.twin.Ngsi.Response;
 import org.chancery.twin.Quality;
+import org.chancery.twin.Terms;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,6 +132,13 @@ class TestPurposesTest {
             case "call" ->
                 names.put(words[1], response.headers().get("Location").replaceAll(".*/", ""));
             case "after" -> city.clock.set(city.clock.instant().plusSeconds(Long.parseLong(pair[0])));
+            case "moved" -> {
+                String[] fix = words[1].split(" ");
+                long minute = Long.parseLong(fix[1]);
+                city.twin.append(
+                        reading(fix[0], Terms.LONGITUDE, minute, Double.valueOf(fix[2]), Quality.TRUSTED),
+                        reading(fix[0], Terms.LATITUDE, minute, Double.valueOf(fix[3]), Quality.TRUSTED));
+            }
             case "soon" -> city.operator.await(words[1].split(" -> ")[0], words[1].split(" -> ")[1]);
             case "told" -> {
                 told = city.receiver.next(path);

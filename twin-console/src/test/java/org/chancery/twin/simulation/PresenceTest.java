@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.chancery.console.clock.SetClock;
 import org.chancery.engine.Actor;
 import org.chancery.twin.Event;
 import org.chancery.twin.Intake;
@@ -28,7 +29,7 @@ class PresenceTest {
     private static final String LAMP = Terms.id(Terms.LAMP, "10001");
     private static final String METER = Terms.id(Terms.METER, "100001");
 
-    private final Visit.Time clock = new Visit.Time();
+    private final SetClock clock = new SetClock(Visit.MORNING);
     private final Wire wire = new Wire();
 
     @TempDir
@@ -83,7 +84,7 @@ class PresenceTest {
                 town.step();
             }
             twin.loseQuorum();
-            clock.now = clock.now.plusSeconds(60);
+            clock.set(clock.instant().plusSeconds(60));
             assertThat(town.step()).isEmpty();
 
             twin.lead();
@@ -98,11 +99,11 @@ class PresenceTest {
                 Presence second = town(300)) {
             first.step();
             assertThat(wire.actuator.apply(LAMP, Terms.SWITCH, "on")).isEmpty();
-            clock.now = clock.now.plusSeconds(3600);
+            clock.set(clock.instant().plusSeconds(3600));
             first.step();
             double count = (Double) reported(METER, Terms.ENERGY);
 
-            clock.now = clock.now.plusSeconds(60);
+            clock.set(clock.instant().plusSeconds(60));
             assertThat(second.step()).hasSize(300);
             assertThat(reported(LAMP, Terms.SWITCH)).isEqualTo("on");
             assertThat((Double) reported(METER, Terms.ENERGY)).isGreaterThan(count);

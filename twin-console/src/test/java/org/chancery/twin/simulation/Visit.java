@@ -3,16 +3,14 @@ package org.chancery.twin.simulation;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.console.clock.SetClock;
 import org.chancery.twin.Forecasts.Plan;
 import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
@@ -27,7 +25,7 @@ final class Visit implements AutoCloseable {
     /** Eight in the morning there. */
     static final Instant MORNING = Instant.parse("2027-01-04T00:00:00Z");
 
-    final Time clock = new Time();
+    final SetClock clock = new SetClock(MORNING);
     final Simulation town;
 
     /** Those that a twin would not have trusted. */
@@ -56,7 +54,7 @@ final class Visit implements AutoCloseable {
 
     /** One step, so much later. */
     List<Report> after(Duration span) {
-        clock.now = clock.now.plus(span);
+        clock.set(clock.instant().plus(span));
         List<Report> reports = town.step();
         List<Reading> readings = new ArrayList<>();
         for (Report report : reports) {
@@ -94,25 +92,5 @@ final class Visit implements AutoCloseable {
     @Override
     public void close() {
         town.close();
-    }
-
-    static final class Time extends Clock {
-
-        volatile Instant now = MORNING;
-
-        @Override
-        public Instant instant() {
-            return now;
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            throw new UnsupportedOperationException();
-        }
     }
 }
