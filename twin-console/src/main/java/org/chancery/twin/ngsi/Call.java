@@ -49,7 +49,7 @@ final class Call {
         this.mirror = mirror;
         request = errand.request();
         String[] target = request.target().split("\\?", 2);
-        path = target[0];
+        path = target[0].replaceFirst("/$", "");
         segments = Stream.of(path.split("/"))
                 .skip(1)
                 .map(segment -> decoded(segment.replace("+", "%2B")))

@@ -63,7 +63,7 @@ final class Consumption {
                 .map(entity -> media == Media.GEO_JSON ? shape.feature(entity, geometry) : shape.json(entity))
                 .toList();
         Object json = media == Media.GEO_JSON ? Json.of("type", "FeatureCollection", "features", found) : found;
-        return Call.found(json, media, context, page.headers());
+        return Call.found(json, media, context, page.headers(media));
     }
 
     private static String geometry(Call call, Media media, Context context) {

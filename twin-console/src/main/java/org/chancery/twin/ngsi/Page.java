@@ -11,9 +11,10 @@ import java.util.function.Function;
 /**
  * A part of a long answer (5.5.9).
  *
- * @param headers the links to its neighbours (6.3.10) and the count (6.3.13)
+ * @param links to its neighbours (6.3.10), still without their type
+ * @param count of all results, if it was asked for (6.3.13)
  */
-record Page<T>(List<T> items, Map<String, String> headers) {
+record Page<T>(List<T> items, List<String> links, Optional<Integer> count) {
 
     static final String PARAMETERS = "limit offset count";
 
@@ -37,10 +38,6 @@ record Page<T>(List<T> items, Map<String, String> headers) {
                 items.add(result.get());
             }
         }
-        Map<String, String> headers = new LinkedHashMap<>();
-        if (count) {
-            headers.put("NGSILD-Results-Count", String.valueOf(found));
-        }
         List<String> links = new ArrayList<>();
         if (limit > 0 && offset > 0) {
             links.add(link(call, Math.max(0, offset - limit), "prev"));
@@ -48,13 +45,19 @@ record Page<T>(List<T> items, Map<String, String> headers) {
         if (limit > 0 && found > offset + limit) {
             links.add(link(call, offset + limit, "next"));
         }
-        if (!links.isEmpty()) {
-            headers.put("Link", String.join(", ", links));
+        return new Page<>(items, links, count ? Optional.of(found) : Optional.empty());
+    }
+
+    Map<String, String> headers(Media media) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        count.ifPresent(all -> headers.put("NGSILD-Results-Count", String.valueOf(all)));
+        for (String link : links) {
+            headers.merge("Link", link + ";type=\"" + media.type + "\"", (first, next) -> first + ", " + next);
         }
-        return new Page<>(items, headers);
+        return headers;
     }
 
     private static String link(Call call, int offset, String relation) {
-        return "<" + call.address(Map.of("offset", String.valueOf(offset))) + ">; rel=\"" + relation + "\"";
+        return "<" + call.address(Map.of("offset", String.valueOf(offset))) + ">;rel=\"" + relation + "\"";
     }
 }

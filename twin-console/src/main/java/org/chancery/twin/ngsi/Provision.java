@@ -61,12 +61,13 @@ record Provision(Scribe scribe) {
         if (kept.isEmpty()) {
             return Call.DONE;
         }
+        // the answer has no context, so its names are IRIs
         List<String> updated = fragment.attributes().keySet().stream()
                 .filter(name -> !kept.contains(name))
-                .map(fragment.context()::shown)
+                .map(Context::iri)
                 .toList();
         List<?> notUpdated = kept.stream()
-                .map(name -> Json.of("attributeName", fragment.context().shown(name), "reason", "It is there already."))
+                .map(name -> Json.of("attributeName", Context.iri(name), "reason", "It is there already."))
                 .toList();
         return Call.plain(207, Json.of("updated", updated, "notUpdated", notUpdated));
     }

@@ -29,6 +29,7 @@ record Subscription(
         Optional<Duration> interval) {
 
     static final String SHELF = "ngsi-subscriptions";
+    static final List<String> USUAL_TRIGGERS = List.of("attributeCreated", "attributeUpdated");
 
     private static final Set<String> MEMBERS = Set.of(("id type subscriptionName description entities"
                     + " watchedAttributes notificationTrigger timeInterval q geoQ isActive notification expiresAt"
@@ -88,7 +89,7 @@ record Subscription(
                 "notification",
                 Set.of("attributes", "format", "endpoint", "sysAttrs", "showChanges"));
         Context context = stored.ofQ();
-        Object triggers = json.getOrDefault("notificationTrigger", List.of("attributeCreated", "attributeUpdated"));
+        Object triggers = json.getOrDefault("notificationTrigger", USUAL_TRIGGERS);
         return new Subscription(
                 Json.uri(json.get("id"), "A subscription's id"),
                 stored.owner(),

@@ -107,18 +107,19 @@ record Subscriptions(Scribe scribe, Notifier notifier, List<String> hosts, Clock
     Response query(Call call) {
         call.offers(Page.PARAMETERS);
         Context context = call.context();
+        Media media = call.accepted(Call.PLAIN);
         Page<String> page = Page.of(call, call.mirror().kept(Subscription.SHELF).values(), Optional::of);
         List<?> found = page.items().stream()
                 .map(text -> json(Stored.read(text), call, context))
                 .toList();
-        return Call.found(found, call.accepted(Call.PLAIN), context, page.headers());
+        return Call.found(found, media, context, page.headers(media));
     }
 
     private Map<String, Object> json(Stored stored, Call call, Context context) {
         Subscription subscription = Subscription.of(stored);
         Map<String, Object> json = renamed(stored.members(), iri -> context.shown(context.stored(iri)));
         json.put("status", subscription.status(clock.instant()));
-        json.put("isActive", !subscription.paused());
+        json.putIfAbsent("notificationTrigger", Subscription.USUAL_TRIGGERS);
         return changed(json, "notification", given -> {
             Map<String, Object> notification = Json.object(given, "notification");
             if (!isOwner(call, stored)) {

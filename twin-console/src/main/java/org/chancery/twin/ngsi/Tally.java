@@ -8,12 +8,12 @@ import java.util.Optional;
 /**
  * How a subscription fares (5.2.14.2). Beyond the standard: {@code lastError} says why the last failure was one, {@code
  * timesDropped} counts changes for which there was no room, and {@code lastInterruption} is when a node last began to
- * lead, before which changes may have gone untold. Immutable.
+ * lead, before which changes may have gone untold. A count of nothing is left out. Immutable.
  */
 record Tally(Map<String, Object> json) {
 
     static final String SHELF = "ngsi-tallies";
-    static final Tally BLANK = new Tally(Json.of("timesSent", 0, "timesFailed", 0, "timesDropped", 0));
+    static final Tally BLANK = new Tally(Map.of());
 
     static Tally read(Optional<String> text) {
         return text.map(json -> new Tally(Json.object(Json.read(json, Object.class), "A tally")))
@@ -21,7 +21,7 @@ record Tally(Map<String, Object> json) {
     }
 
     long count(String name) {
-        return ((Number) json.get(name)).longValue();
+        return ((Number) json.getOrDefault(name, 0)).longValue();
     }
 
     Optional<Instant> lastNotification() {

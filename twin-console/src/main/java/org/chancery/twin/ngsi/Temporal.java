@@ -97,7 +97,8 @@ final class Temporal {
                 entity -> Optional.of(entity)
                         .filter(temporal::hasReported)
                         .filter(any -> selection.holdsOf(name -> temporal.instances(entity, name))));
-        return Call.found(page.items().stream().map(temporal::json).toList(), temporal.media, context, page.headers());
+        List<?> found = page.items().stream().map(temporal::json).toList();
+        return Call.found(found, temporal.media, context, page.headers(temporal.media));
     }
 
     /** The attributes that have a past. */

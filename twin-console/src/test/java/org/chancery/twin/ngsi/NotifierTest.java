@@ -139,7 +139,7 @@ class NotifierTest {
 
         assertThat(operator.expect(LOOK, "200").body()).contains("sesame");
         assertThat(administrator
-                        .expect(LOOK, "200 {notification:{timesSent:0}}")
+                        .expect(LOOK, "200 {notification:{timesSent:'-'}}")
                         .body())
                 .doesNotContain("sesame");
         assertThat(colleague.expect("GET /subscriptions", "200 [{}]").body()).doesNotContain("sesame");
