@@ -87,9 +87,11 @@ public final class Worker implements AutoCloseable {
         try {
             // Reading needs no journal to write to, and may be for a shard that this node leads alone.
             Set<String> offered = journal.isWritable() ? topics.keySet() : Set.of(Dispatch.READ);
-            int room = closed ? 0 : AT_ONCE - underWay.size();
+            // Before the question: its answer may name one whose lock had run out, and which is finished by now.
+            Set<String> busy = Set.copyOf(underWay);
+            int room = closed ? 0 : AT_ONCE - busy.size();
             for (Job job : room > 0 ? dispatch.take(offered, LOCK, room) : List.<Job>of()) {
-                if (underWay.add(job.id())) {
+                if (!busy.contains(job.id()) && underWay.add(job.id())) {
                     threads.execute(() -> work(job));
                 }
             }

@@ -29,6 +29,7 @@ class WorkerTest {
     private final BlockingQueue<Supplier<List<Job>>> answers = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
     private final CompletableFuture<Runnable> change = new CompletableFuture<>();
+    private final CompletableFuture<Thread> finishing = new CompletableFuture<>();
     private final Semaphore goOn = new Semaphore(0);
 
     private volatile boolean leads = true;
@@ -72,6 +73,22 @@ class WorkerTest {
     }
 
     @Test
+    void workThatIsFinishedWhileItIsTakenAgainIsNotDoneOnceMore() throws Exception {
+        hand("slow");
+        assertThat(told.take()).isEqualTo("begun");
+        answers.add(() -> {
+            goOn.release(2);
+            join(finishing.join());
+            return List.of(job("slow"));
+        });
+        hand("quick");
+        assertThat(told.take()).isEqualTo("finish slow");
+        assertThat(told.take()).isEqualTo("finish quick");
+        worker.close();
+        assertThat(told).isEmpty();
+    }
+
+    @Test
     void itOutlivesWhateverGoesWrongInTakingWork() throws Exception {
         answers.add(() -> {
             throw new IllegalStateException("a shard is closing");
@@ -100,8 +117,20 @@ class WorkerTest {
     }
 
     private void hand(String element) {
-        answers.add(() -> List.of(new Job(element, "twin-test", "CTT-1", element, Map.of(), Map.of())));
+        answers.add(() -> List.of(job(element)));
         change.join().run();
+    }
+
+    private static Job job(String element) {
+        return new Job(element, "twin-test", "CTT-1", element, Map.of(), Map.of());
+    }
+
+    private static void join(Thread thread) {
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private final class ByElement implements Topic {
@@ -148,6 +177,7 @@ class WorkerTest {
                 }
                 return answer == null ? List.of() : answer.get();
             }
+            finishing.complete(Thread.currentThread());
             String element = ((Job) with[0]).element();
             told.add(method.getName() + " " + element + (with[1] instanceof String reason ? ": " + reason : ""));
             if (element.equals("committing")) {
