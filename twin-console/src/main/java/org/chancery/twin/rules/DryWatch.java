@@ -24,7 +24,7 @@ public final class DryWatch {
             BiFunction<String, Map<String, Object>, Dispatch.Answer> decide,
             ZoneId zone,
             Instant start) {
-        Tables tables = Tables.NONE.again(decide);
+        Tables tables = Tables.NONE.again(decide, true);
         if (!tables.troubles().isEmpty()) {
             throw new IllegalArgumentException("tables cannot be used: " + tables.troubles());
         }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.chancery.engine.Dispatch.Answer;
+import org.chancery.engine.EngineException;
 import org.chancery.twin.Evidence;
 
 /**
@@ -23,8 +24,13 @@ record Tables(Map<Service, Table> good, Map<String, String> troubles) {
     /** @param rows by type of device */
     record Table(int version, Map<String, List<Row>> rows) {}
 
-    /** Asks each table once, and reads those whose version is new. */
-    Tables again(BiFunction<String, Map<String, Object>, Answer> decide) {
+    /**
+     * Asks each table once, and reads those whose version is new. Of one that the engine cannot tell of at present, all
+     * stays as it was.
+     *
+     * @param deployed whether they all should be by now
+     */
+    Tables again(BiFunction<String, Map<String, Object>, Answer> decide, boolean deployed) {
         Map<Service, Table> read = new EnumMap<>(Service.class);
         read.putAll(good);
         Map<String, String> wrong = new TreeMap<>();
@@ -34,8 +40,12 @@ record Tables(Map<Service, Table> good, Map<String, String> troubles) {
                 if (!good.containsKey(service) || good.get(service).version() != version) {
                     read(decide, service, version).ifPresent(table -> read.put(service, table));
                 }
+            } catch (EngineException.NotCurrent | EngineException.NoQuorum notNow) {
+                wrong.compute(service.decision(), (decision, none) -> troubles.get(decision));
             } catch (RuntimeException e) {
-                wrong.put(service.decision(), String.valueOf(e.getMessage()));
+                if (deployed || !(e instanceof EngineException.NotFound)) {
+                    wrong.put(service.decision(), String.valueOf(e.getMessage()));
+                }
             }
         }
         return new Tables(read, wrong);

@@ -40,6 +40,9 @@ public final class Watch implements AutoCloseable {
     private static final Duration CATCH_UP = Duration.ofSeconds(5);
     private static final Duration COMPLAIN = Duration.ofMinutes(5);
 
+    /** A node of a cluster may be up before its leader has deployed the city's services. */
+    private static final Duration DEPLOYING = Duration.ofMinutes(2);
+
     /** Events that may wait for the lookout; the journal never does. */
     private static final int MOST_WAITING = 500_000;
 
@@ -52,6 +55,7 @@ public final class Watch implements AutoCloseable {
     private final Journal journal;
     private final Mirror mirror;
     private final Herald herald;
+    private final Instant deployedBy;
 
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("twin-watch-", 0).factory());
@@ -85,6 +89,7 @@ public final class Watch implements AutoCloseable {
         this.room = engine.controlRoom();
         this.journal = journal;
         this.mirror = mirror;
+        this.deployedBy = config.clock().instant().plus(DEPLOYING);
         this.herald =
                 new Herald(room.alerts(), journal, new Freezer(mirror, graph), config.clock(), threads, telling::wake);
         this.following = journal.follow(this::hear);
@@ -101,7 +106,7 @@ public final class Watch implements AutoCloseable {
     /** On every node, so that one that takes the lead has a good table, whatever is in force by then. */
     private void readTables() {
         Tables before = tables;
-        tables = before.again(room.dispatch()::decide);
+        tables = before.again(room.dispatch()::decide, config.clock().instant().isAfter(deployedBy));
         if (!tables.troubles().equals(before.troubles()) || System.nanoTime() - complained > COMPLAIN.toNanos()) {
             complained = System.nanoTime();
             tables.troubles()

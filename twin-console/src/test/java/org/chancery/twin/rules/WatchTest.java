@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.ControlRoom.TWIN;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -20,9 +23,11 @@ import org.chancery.console.clock.SetClock;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Alerts;
 import org.chancery.engine.Alerts.Alert;
+import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Dispatch;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.TextHash;
@@ -32,10 +37,12 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
 import org.chancery.twin.Evidence;
 import org.chancery.twin.Fault;
+import org.chancery.twin.Journal;
 import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 import org.chancery.twin.TrialTwin;
+import org.chancery.twin.TwinConfig;
 import org.chancery.twin.rdf.CityGraph;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -187,6 +194,35 @@ class WatchTest {
                         twin.mirror(), withCase(air("south", 120)).evidence())
                 .orElseThrow();
         assertThat(evidence.table().version()).isEqualTo(2);
+    }
+
+    @Test
+    void aTableThatIsYetToBeDeployedOrReadIsNotCalledBroken_oneThatStaysAwayIs() throws Exception {
+        SetClock clock = new SetClock(CLOCK.instant());
+        AtomicInteger asked = new AtomicInteger();
+        Dispatch starting = face(Dispatch.class, (self, method, with) -> {
+            asked.incrementAndGet();
+            throw switch ((String) with[0]) {
+                case "ctt-watch" -> new EngineException.NotCurrent(null);
+                case "iot-watch" -> new EngineException.NoQuorum(null);
+                default -> new EngineException.NotFound("decision", "cte-watch");
+            };
+        });
+        Engine standby = face(Engine.class, (self, method, with) -> new ControlRoom(null, alerts, starting));
+        Journal following = face(
+                Journal.class,
+                (self, method, with) -> method.getName().equals("follow") ? (AutoCloseable) () -> {} : false);
+        try (Watch early = new Watch(new TwinConfig(Path.of(""), clock), standby, following, twin.mirror(), graph)) {
+            until(asked::get, times -> times > Service.values().length);
+            assertThat(early.troubles()).isEmpty();
+
+            clock.set(clock.instant().plus(Duration.ofMinutes(3)));
+            assertThat(until(early::troubles, troubles -> !troubles.isEmpty())).containsOnlyKeys("cte-watch");
+        }
+    }
+
+    private static <T> T face(Class<T> face, InvocationHandler answering) {
+        return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, answering));
     }
 
     @Test
