@@ -15,6 +15,9 @@ public sealed interface Mischief {
     /** @param by what its reports are dated later than they are; negative for earlier */
     record ClockShifted(String device, Duration by) implements Mischief {}
 
+    /** Somebody who listens in sends each of its messages a second time. Nothing happens in a town that no twin watches. */
+    record Replayed(String device) implements Mischief {}
+
     /** It reports nothing; orders still act. */
     record Silent(String device) implements Mischief {}
 

@@ -19,6 +19,9 @@ public interface Uplink extends AutoCloseable {
      */
     void report(List<Report> reports);
 
+    /** As {@link #report}, of the last message of each once more, byte for byte: what an eavesdropper could do. */
+    void replay(List<String> devices);
+
     /** Who carries orders out. Each is acknowledged before, and answered after. */
     void onOrder(Actuator actuator);
 

@@ -177,24 +177,25 @@ public final class CityBench {
         }
     }
 
-    /** One invents a jam, one repeats itself, one dates its reports back. */
+    /** One invents a jam, one repeats itself, one dates its reports back, and one's messages are sent again. */
     private void lying(long seed) throws Exception {
         List<String> entries = devices(seed, it -> it.value(Terms.ENTRY).equals(Optional.of(true)));
         try (Morning morning = new Morning(setup(seed, false), fresh())) {
             morning.run(Duration.ofMinutes(5), () -> false);
             morning.town().suffer(new Mischief.Spoofed(entries.getFirst(), Map.of(Terms.OCCUPANCY, 80.0)));
             morning.town().suffer(new Mischief.Stuck(entries.getLast()));
-            String station =
-                    devices(seed, it -> it.type().equals(Terms.AIR_STATION)).getFirst();
-            morning.town().suffer(new Mischief.ClockShifted(station, Duration.ofHours(-2)));
+            List<String> stations = devices(seed, it -> it.type().equals(Terms.AIR_STATION));
+            morning.town().suffer(new Mischief.ClockShifted(stations.getFirst(), Duration.ofHours(-2)));
+            morning.town().suffer(new Mischief.Replayed(stations.getLast()));
             morning.run(Duration.ofMinutes(30), () -> false);
             long actions =
                     Stream.concat(morning.open("ctt"), morning.open("cte")).count()
                             + morning.jams().count();
             System.out.printf(
-                    "Seed %d, calm, three devices lie: alerts %s; %d about traffic or air%n",
+                    "Seed %d, calm, four devices lie: alerts %s; %d about traffic or air%n",
                     seed, rules(morning), actions);
-            aim(actions == 0 && rules(morning).containsAll(Set.of("spoofed", "stuck", "clock-shifted")), seed, "lies");
+            Set<String> reasons = Set.of("spoofed", "replayed", "clock-shifted", "stuck");
+            aim(actions == 0 && rules(morning).containsAll(reasons), seed, "lies");
         }
     }
 

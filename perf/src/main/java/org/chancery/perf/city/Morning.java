@@ -68,7 +68,7 @@ final class Morning implements AutoCloseable {
         engine = EngineNode.start(config, quorum.ledger(), quorum.personKeys());
         engine.onChange(() -> changed.set(true));
         twin = TwinNode.start(new TwinConfig(folder.resolve("twin"), clock).simulating(setup), engine);
-        while (!twin.intake().standing().taking() || !twin.brokenTables(AUDITOR).isEmpty()) {
+        while (!twin.intake().standing().taking()) {
             Thread.sleep(50);
         }
     }

@@ -35,7 +35,7 @@ final class Gateway implements Uplink {
     private final Dial dial;
     private final Map<String, DeviceKey> keys;
     private final Obedience obedience;
-    private final Map<String, Long> counted = new HashMap<>();
+    private final Map<String, Line> last = new HashMap<>();
     private final Object link = new Object();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("twin-gateway").daemon().factory());
@@ -57,7 +57,28 @@ final class Gateway implements Uplink {
 
     @Override
     public synchronized void report(List<Report> reports) {
-        Deque<byte[]> unacknowledged = pack(reports);
+        for (Report report : reports) {
+            if (!keys.containsKey(report.device())) {
+                throw new IllegalArgumentException(report.device() + " is no device of the gateway " + name);
+            }
+        }
+        send(reports.stream().map(this::next).toList());
+    }
+
+    @Override
+    public synchronized void replay(List<String> devices) {
+        send(devices.stream().filter(last::containsKey).map(last::get).toList());
+    }
+
+    private Line next(Report report) {
+        return last.compute(report.device(), (device, before) -> {
+            long number = before == null ? 1 : before.number() + 1;
+            return Line.of(Line.Kind.REPORT, device, number, report.at(), report.values());
+        });
+    }
+
+    private void send(List<Line> lines) {
+        Deque<byte[]> unacknowledged = pack(lines);
         long giveUp = System.nanoTime() + PATIENCE.toNanos();
         try {
             while (!unacknowledged.isEmpty()) {
@@ -75,18 +96,11 @@ final class Gateway implements Uplink {
         }
     }
 
-    private Deque<byte[]> pack(List<Report> reports) {
-        for (Report report : reports) {
-            if (!keys.containsKey(report.device())) {
-                throw new IllegalArgumentException(report.device() + " is no device of the gateway " + name);
-            }
-        }
+    private Deque<byte[]> pack(List<Line> lines) {
         Deque<byte[]> payloads = new ArrayDeque<>();
         ByteArrayOutputStream payload = new ByteArrayOutputStream();
-        for (Report report : reports) {
-            long number = counted.merge(report.device(), 1L, Long::sum);
-            Line line = Line.of(Line.Kind.REPORT, report.device(), number, report.at(), report.values());
-            byte[] bytes = (line.signed(keys.get(report.device())) + "\n").getBytes(UTF_8);
+        for (Line line : lines) {
+            byte[] bytes = (line.signed(keys.get(line.device())) + "\n").getBytes(UTF_8);
             if (payload.size() + bytes.length > Line.LONGEST_PUBLISH) {
                 payloads.add(payload.toByteArray());
                 payload.reset();

@@ -98,6 +98,10 @@ public final class Presence implements AutoCloseable {
         }
         if (!reports.isEmpty()) {
             wire.report(reports);
+            wire.replay(reports.stream()
+                    .map(Report::device)
+                    .filter(simulation::isReplayed)
+                    .toList());
         }
         return reports;
     }

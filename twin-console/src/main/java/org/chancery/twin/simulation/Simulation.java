@@ -106,6 +106,10 @@ public final class Simulation implements AutoCloseable {
         return tampering.begin(mischief);
     }
 
+    boolean isReplayed(String device) {
+        return tampering.has(new Mischief.Replayed(device));
+    }
+
     /** The town waits only while its state is written. */
     public List<Forecasts.Outcome> compare(Duration horizon) {
         return whatIf.compare(file -> alive(it -> it.traffic.save(file)).flatMap(saved -> saved), horizon);

@@ -141,6 +141,9 @@ class PresenceTest {
         }
 
         @Override
+        public void replay(List<String> devices) {}
+
+        @Override
         public void onOrder(Actuator given) {
             actuator = given;
         }
