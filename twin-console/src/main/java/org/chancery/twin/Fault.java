@@ -19,7 +19,7 @@ public record Fault(String device, Kind kind, Instant at, long count, Map<String
         /** Came again through another's broker, which hides whether its device sent it: nothing is held against that. */
         REPEATED,
         CLOCK_SHIFT,
-        /** Had to wait while the twin took no messages: too old to act on, and no fault of its device. */
+        /** Was held up, by the twin or on its way: too old to act on, and no fault of its device. */
         LATE,
         FORGED,
         MALFORMED,

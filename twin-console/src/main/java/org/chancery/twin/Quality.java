@@ -9,7 +9,9 @@ public enum Quality {
     CLOCK_SHIFTED(Verdict.REJECT),
     IMPOSSIBLE(Verdict.REJECT),
     /** A household's, and not rejected: more cannot be told without its key. */
-    SEALED(Verdict.SUSPECT);
+    SEALED(Verdict.SUSPECT),
+    /** Held up on its way, by no fault of its device's clock. No neighbour can bear it out any more. */
+    LATE(Verdict.REJECT);
 
     public enum Verdict {
         TRUST,
@@ -25,5 +27,10 @@ public enum Quality {
 
     public Verdict verdict() {
         return verdict;
+    }
+
+    /** Whether its time was about that of its arrival; otherwise it says nothing of the present. */
+    public boolean isTimely() {
+        return this != CLOCK_SHIFTED && this != LATE;
     }
 }

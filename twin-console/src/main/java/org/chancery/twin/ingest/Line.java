@@ -16,8 +16,9 @@ import tools.jackson.databind.json.JsonMapper;
  * One message: {@code MAC KIND DEVICE NUMBER TIME JSON}, where the MAC is of all that follows it and its space. A publish
  * has any number of them, one a line.
  *
- * @param number of a report, its place in the device's sequence; of an order and its answers, the order's
- * @param time of a report or an answer, the device's; of an order, when it lapses
+ * @param number of a report, its place in the device's sequence; of a clock, that of its last report so far; of an order
+ *     and its answers, the order's
+ * @param time of a report, a clock or an answer, the device's; of an order, when it lapses
  */
 record Line(Kind kind, String device, long number, Instant time, String json) {
 
@@ -42,6 +43,7 @@ record Line(Kind kind, String device, long number, Instant time, String json) {
 
     enum Kind {
         REPORT("report"),
+        CLOCK("clock"),
         ORDER("order"),
         ANSWER("answer");
 

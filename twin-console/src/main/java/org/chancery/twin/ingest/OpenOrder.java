@@ -91,7 +91,7 @@ final class OpenOrder {
     /** A reading may overtake the answer that says 'applied', but not the one that acknowledges. */
     void see(Reading reading) {
         if (reading.attribute().equals(order.attribute())
-                && reading.quality() != Quality.CLOCK_SHIFTED
+                && reading.quality().isTimely()
                 && heard.filter(since -> !reading.at().isBefore(since)).isPresent()) {
             shown = reading.quality() == Quality.TRUSTED && isDesired(reading);
             differing += answered && !shown ? 1 : 0;

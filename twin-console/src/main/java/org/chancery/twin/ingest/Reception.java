@@ -176,7 +176,7 @@ public final class Reception implements Intake, Commands, AutoCloseable {
             shift = new Shift(keys, faults, new Reports(mirror, faults, config), new OrderBook(mirror, keys, clock));
         }
         if (!broker.isOpen()) {
-            shift.reports().deafUntil(clock.instant());
+            shift.reports().heldUpUntil(clock.instant());
             broker.open();
         }
         List<Parcel> parcels = inbox.take(TICK);
@@ -187,10 +187,21 @@ public final class Reception implements Intake, Commands, AutoCloseable {
         }
         List<Event> events = shift.read(parcels);
         events.addAll(shift.orders().news(read));
-        commit(faults.due(), events);
+        List<Fault> due = faults.due();
+        commit(due, events);
+        if (hasHeldUp(due, parcels)) {
+            shift.reports().heldUpUntil(clock.instant());
+        }
         inbox.done();
         parcels.forEach(parcel -> parcel.acknowledge().run());
         shift.orders().committed(broker);
+    }
+
+    /** Devices wait while they are not read from, and many send nothing more until they are acknowledged. */
+    private boolean hasHeldUp(List<Fault> due, List<Parcel> parcels) {
+        Instant longAgo = clock.instant().minus(config.skew().dividedBy(2));
+        return due.stream().anyMatch(fault -> fault.kind() == Fault.Kind.OVERLOAD)
+                || !parcels.isEmpty() && parcels.getFirst().arrived().isBefore(longAgo);
     }
 
     /** Faults come first: a gap must not be missing from a journal that has the message after it. */

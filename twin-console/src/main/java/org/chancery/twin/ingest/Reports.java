@@ -28,16 +28,15 @@ final class Reports {
 
     private final Mirror mirror;
     private final Faults faults;
-    private final Duration skew;
+    private final Timing timing;
     private final Sequences sequences;
     private final Assessor assessor;
     private final Map<String, Set<String>> attributes = new HashMap<>();
-    private Instant deafUntil = Instant.EPOCH;
 
     Reports(Mirror mirror, Faults faults, IntakeConfig config) {
         this.mirror = mirror;
         this.faults = faults;
-        this.skew = config.skew();
+        this.timing = new Timing(config.skew());
         this.sequences = new Sequences(
                 mirror,
                 faults,
@@ -45,9 +44,13 @@ final class Reports {
         this.assessor = new Assessor(mirror.now());
     }
 
-    /** No message could arrive until now. */
-    void deafUntil(Instant now) {
-        deafUntil = now;
+    /** Until now the twin itself has kept messages from arriving. */
+    void heldUpUntil(Instant now) {
+        timing.heldUpUntil(now);
+    }
+
+    void hearClock(Holder device, Line clock, Parcel parcel) {
+        timing.hearClock(device, clock, parcel.arrived());
     }
 
     /** Its readings, still to be {@linkplain #assess assessed}; none if it is refused or known. */
@@ -64,11 +67,10 @@ final class Reports {
         if (!sequences.admits(device, report.number(), parcel)) {
             return List.of();
         }
-        Duration ahead = Duration.between(parcel.arrived(), report.time());
-        boolean shifted = ahead.abs().compareTo(skew) > 0;
-        if (shifted) {
-            boolean waited = report.time().isBefore(deafUntil) && sequences.follows(device, report.time());
-            Fault.Kind kind = waited ? Fault.Kind.LATE : Fault.Kind.CLOCK_SHIFT;
+        Quality quality = timing.of(device, report, parcel.arrived(), sequences.follows(device, report.time()));
+        if (!quality.isTimely()) {
+            Duration ahead = Duration.between(parcel.arrived(), report.time());
+            Fault.Kind kind = quality == Quality.LATE ? Fault.Kind.LATE : Fault.Kind.CLOCK_SHIFT;
             faults.note(device.id(), kind, 1, Map.of("seconds", "" + ahead.toSeconds()));
         }
         List<Reading> readings = new ArrayList<>(values.size());
@@ -78,7 +80,7 @@ final class Reports {
                 report.time(),
                 value instanceof Number number ? (Object) number.doubleValue() : value,
                 Sequences.sequence(device, report.number()),
-                shifted ? Quality.CLOCK_SHIFTED : Quality.TRUSTED)));
+                quality)));
         return readings;
     }
 

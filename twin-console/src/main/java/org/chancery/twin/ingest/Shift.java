@@ -41,6 +41,8 @@ record Shift(Keyring keys, Faults faults, Reports reports, OrderBook orders) {
     private void read(Holder device, Line line, Parcel parcel, List<Reading> readings) {
         if (line.kind() == Line.Kind.REPORT) {
             readings.addAll(reports.read(device, line, parcel));
+        } else if (line.kind() == Line.Kind.CLOCK) {
+            reports.hearClock(device, line, parcel);
         } else if (line.kind() != Line.Kind.ANSWER || !orders.hear(line)) {
             malformed(parcel, "answer");
         }

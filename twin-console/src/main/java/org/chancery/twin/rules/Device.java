@@ -50,7 +50,7 @@ final class Device {
 
     /** @param changed is told of each track that has to be judged again */
     void see(Reading reading, Instant now, Consumer<Track> changed) {
-        hear(reading.at().isBefore(now) && reading.quality() != Quality.CLOCK_SHIFTED ? reading.at() : now, changed);
+        hear(reading.at().isBefore(now) && reading.quality().isTimely() ? reading.at() : now, changed);
         if (hasFallen(reading, changed)) {
             return;
         }
@@ -62,6 +62,7 @@ final class Device {
             case IMPOSSIBLE -> count(Rule.IMPOSSIBLE, reading, changed);
             case SEALED -> {} // that it was heard is all that a rule may know
             case CLOCK_SHIFTED -> {} // its fault is counted, whose time is the node's
+            case LATE -> {}
         }
     }
 
@@ -98,7 +99,7 @@ final class Device {
     private boolean hasFallen(Reading reading, Consumer<Track> changed) {
         if (!rows.containsKey(Rule.METER_BACKWARDS)
                 || !reading.attribute().equals(Terms.ENERGY)
-                || reading.quality() == Quality.CLOCK_SHIFTED
+                || !reading.quality().isTimely()
                 || !(reading.value() instanceof Double value && value >= 0)
                 || !isNewer(reading, count)) {
             return false;

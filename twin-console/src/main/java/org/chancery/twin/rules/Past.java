@@ -59,7 +59,7 @@ record Past(Mirror mirror) {
                     ? mirror.readings(
                             newest.device(), newest.attribute(), now.minus(reach), end(now), MOST_OF_AN_ATTRIBUTE)
                     : List.of();
-            past.stream().filter(one -> one.quality() != Quality.CLOCK_SHIFTED).forEach(readings::add);
+            past.stream().filter(one -> one.quality().isTimely()).forEach(readings::add);
             if (!past.contains(newest)) {
                 readings.add(newest);
             }

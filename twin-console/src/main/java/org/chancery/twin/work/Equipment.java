@@ -127,7 +127,7 @@ record Equipment(Mirror mirror, Holds holds, ControlRoom room, Clock clock) {
 
     private static String ofReadings(Entity device, List<Reading> readings) {
         return readings.stream()
-                .filter(reading -> reading.quality() != Quality.TRUSTED)
+                .filter(reading -> reading.quality() != Quality.TRUSTED && reading.quality() != Quality.LATE)
                 .max(Comparator.comparing(Reading::at))
                 .map(reading ->
                         code(reading.quality() == Quality.CLOCK_SHIFTED ? Fault.Kind.CLOCK_SHIFT : reading.quality()))

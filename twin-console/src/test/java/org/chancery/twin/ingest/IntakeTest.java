@@ -181,7 +181,76 @@ class IntakeTest {
         assertThat(site.faults())
                 .extracting(Fault::device, Fault::kind)
                 .containsExactly(tuple(A, LATE), tuple(B, CLOCK_SHIFT), tuple(C, CLOCK_SHIFT));
-        assertThat(qualities(A)).containsExactly(Quality.TRUSTED, Quality.CLOCK_SHIFTED);
+        assertThat(qualities(A)).containsExactly(Quality.TRUSTED, Quality.LATE);
+    }
+
+    @Test
+    void whatWaitedForASlowCommitIsLate_butAClockThatWasSlowBeforeStaysSo() {
+        send(site.occupancy(A, 1, 10), site.occupancy(B, 1, 10));
+        site.pass(Duration.ofMinutes(10));
+        send(behind(B, 2, 5));
+
+        site.commits.acquireUninterruptibly();
+        CompletableFuture<?> slow = publish(cabinet, GATEWAY, site.occupancy(A, 2, 11));
+        await("it waits", () -> site.reception.standing().waiting() > 0);
+        site.pass(Duration.ofMinutes(10));
+        site.commits.release();
+        slow.join();
+        send(behind(A, 3, 5), behind(B, 3, 5));
+
+        assertThat(qualities(A)).endsWith(Quality.TRUSTED, Quality.LATE);
+        assertThat(qualities(B)).containsExactly(Quality.TRUSTED, Quality.CLOCK_SHIFTED, Quality.CLOCK_SHIFTED);
+    }
+
+    @Test
+    void whatWaitedWhileDevicesWereHeldBackIsLate() {
+        send(site.occupancy(A, 1, 10));
+        site.pass(Duration.ofMinutes(10));
+        send(IntStream.rangeClosed(1, 2 * ROOM)
+                .mapToObj(number -> site.occupancy(B, number, number % 7))
+                .toArray(String[]::new));
+        await("it is told", () -> faults().contains(OVERLOAD));
+        send(site.occupancy(C, 1, 10));
+        send(behind(A, 2, 5));
+
+        assertThat(faults()).containsExactly(OVERLOAD, LATE);
+    }
+
+    @Test
+    void aBacklogIsLateIfItsDeviceShowsThatItsClockIsRight_andThatExcusesNothingElse() {
+        String first = site.occupancy(A, 1, 10);
+        send(first, site.occupancy(B, 1, 10), site.occupancy(C, 1, 10));
+        site.pass(Duration.ofMinutes(30));
+        String old = clock(C, 2, site.clock.instant());
+        site.pass(Duration.ofMinutes(30));
+
+        send(clock(A, 4, site.clock.instant()), behind(A, 2, 50));
+        send(behind(A, 3, 40), behind(A, 4, 70), behind(A, 5, 30), site.occupancy(A, 6, 10), first);
+        assertThat(qualities(A))
+                .as("one is older than what was believed before it, one was measured after the clock was shown")
+                .containsExactly(
+                        Quality.TRUSTED,
+                        Quality.LATE,
+                        Quality.LATE,
+                        Quality.CLOCK_SHIFTED,
+                        Quality.CLOCK_SHIFTED,
+                        Quality.TRUSTED);
+        assertThat(faults()).containsOnly(LATE, CLOCK_SHIFT, REPLAY);
+
+        send(clock(B, 2, site.clock.instant().minusSeconds(600)), behind(B, 2, 40), old, behind(C, 2, 40));
+        assertThat(qualities(B)).as("a slow clock").endsWith(Quality.CLOCK_SHIFTED);
+        assertThat(qualities(C)).as("a copy of an old line").endsWith(Quality.CLOCK_SHIFTED);
+    }
+
+    private String behind(String device, long number, int minutes) {
+        Instant then = site.clock.instant().minus(Duration.ofMinutes(minutes));
+        return site.report(device, number, then, Map.of(Terms.OCCUPANCY, 11));
+    }
+
+    /** As docs/DEVICES.md has it. */
+    private String clock(String device, long number, Instant time) {
+        String text = "clock " + device + " " + number + " " + time.toEpochMilli() + " {}";
+        return site.keys.get(device).sign(text) + " " + text;
     }
 
     @Test
