@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The register of devices, on a gated node. */
+@EachDatabase
 class DevicesTest {
 
     private static final Actor OPERATOR = BareEngine.person("p-city", "city", Role.CITY_OPERATOR, "city");

@@ -10,12 +10,21 @@ final class Until {
     private Until() {}
 
     static void holds(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        holds(what, Duration.ofMinutes(1), Duration.ofMillis(2), condition);
+    }
+
+    /** For work that takes long, and which a condition that asks a database must leave the cores to. */
+    static void isDone(String what, BooleanSupplier condition) {
+        holds(what, Duration.ofMinutes(4), Duration.ofMillis(50), condition);
+    }
+
+    private static void holds(String what, Duration patience, Duration pause, BooleanSupplier condition) {
+        long end = System.nanoTime() + patience.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError("not within a minute: " + what);
+                throw new AssertionError("not within " + patience.toSeconds() + " s: " + what);
             }
-            LockSupport.parkNanos(2_000_000);
+            LockSupport.parkNanos(pause.toNanos());
         }
     }
 }
