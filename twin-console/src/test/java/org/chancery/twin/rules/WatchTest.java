@@ -208,7 +208,7 @@ class WatchTest {
                 default -> new EngineException.NotFound("decision", "cte-watch");
             };
         });
-        Engine standby = face(Engine.class, (self, method, with) -> new ControlRoom(null, alerts, starting));
+        Engine standby = face(Engine.class, (self, method, with) -> new ControlRoom(null, alerts, starting, null));
         Journal following = face(
                 Journal.class,
                 (self, method, with) -> method.getName().equals("follow") ? (AutoCloseable) () -> {} : false);
