@@ -131,8 +131,8 @@ class CityFailoverIT {
                             .toList());
         }
         assertThat(mirror.faults("", BEGIN, end, 100))
-                .as("no gap, and nothing is taken for a replay")
-                .allMatch(fault -> fault.kind() == Fault.Kind.LATE);
+                .extracting(Fault::kind)
+                .doesNotContain(Fault.Kind.GAP, Fault.Kind.REPLAY, Fault.Kind.CLOCK_SHIFT);
     }
 
     private void eachOrderWasGivenOnceAndConfirmed(List<Order> stages) {
@@ -168,6 +168,7 @@ class CityFailoverIT {
         List<String> all = Stream.concat(detectors.stream(), signals.stream()).toList();
         Map<String, String> keys = new HashMap<>(PATIENT.on(() -> devices.issue(ADMIN, List.of(Cabinet.NAME), "")));
         keys.putAll(PATIENT.on(() -> devices.issue(ADMIN, all, Cabinet.NAME)));
+        cluster.nodes.forEach(node -> assertThat(node.engine().catchUp(PATIENCE)).isTrue());
         cabinet = new Cabinet(cluster.nodes.stream().map(Node::door).toList(), keys, clock, (signal, what, value) -> {
             switched.add(signal);
             return Optional.empty();

@@ -35,9 +35,6 @@ class ClosedLoopIT {
     private static final Setup CALM = new Setup(1, 300, false, false);
     private static final Duration HOUR = Duration.ofHours(1);
 
-    /** By then the entries have been full for as long as the table asks. */
-    private static final Duration JAMMED = Duration.ofMinutes(12);
-
     @TempDir
     private Path folder;
 
@@ -132,9 +129,13 @@ class ClosedLoopIT {
         }
     }
 
-    /** Lives until it is jammed, and lets its case do what it can at once. */
+    /**
+     * Lives until it is jammed, and lets its case do what it can at once. The rule fires in the tenth minute, which is
+     * passed in one go: so the case begins at the same second, however soon the watch gets to it.
+     */
     private static Alert jam(WatchedTown city) {
-        city.live(JAMMED);
+        city.live(Duration.ofSeconds(570));
+        city.go(90);
         Until.isDone("the jam has a case", () -> !city.cases("ctt").isEmpty());
         city.rest();
         List<Alert> alerts = city.alerts();

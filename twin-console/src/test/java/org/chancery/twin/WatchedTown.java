@@ -100,7 +100,8 @@ final class WatchedTown implements AutoCloseable {
         assertThat(engine.workload().incidents()).isZero();
     }
 
-    private void go(int seconds) {
+    /** The reports of these seconds arrive together, and nothing waits for the office. */
+    void go(int seconds) {
         town.steps(seconds, () -> clock.set(clock.instant().plusSeconds(1)));
     }
 
