@@ -18,6 +18,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -204,6 +205,18 @@ class ForgettingTest {
                         .map(reading -> EventFormat.write(Sealed.seal(reading, key)).length)
                         .distinct())
                 .hasSize(1);
+    }
+
+    @Test
+    void aReadingOfAnyQualityIsSealedAndOpens() {
+        HouseholdKeys.Key key = new HouseholdKeys.Key(1, new byte[32]);
+        for (Quality quality : EnumSet.complementOf(EnumSet.of(Quality.SEALED))) {
+            Reading reading = reading(HOME, 1, 2, quality);
+            Reading sealed = Sealed.seal(reading, key);
+            assertThat(((Sealed) sealed.value()).open(sealed, key.secret()))
+                    .map(Sealed.Opened::reading)
+                    .contains(reading);
+        }
     }
 
     @Test

@@ -38,7 +38,8 @@ public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
             Quality.DRIFTING,
             Quality.STUCK,
             Quality.CLOCK_SHIFTED,
-            Quality.IMPOSSIBLE);
+            Quality.IMPOSSIBLE,
+            Quality.LATE);
 
     /** A reading as it was reported, and the salt of its leaf. */
     public record Opened(Reading reading, Salt salt) {}
