@@ -66,7 +66,7 @@ class CityChart extends HTMLElement {
           data: points.map(({ value }) => value),
           color: tones[index % tones.length],
           barMaxWidth: 10 * k,
-          barGap: '45%',
+          barGap: '30%',
           label: { ...type, show: true, position: 'right', formatter: ({ value }) => number(value) },
         })),
       };

@@ -89,7 +89,6 @@ export class CityMap {
     const { map } = this;
     if (rough === this.#rough) return;
     this.#rough = rough;
-    this.canvas.dataset.rough = rough;
     for (const [id, opacity] of Object.entries(DETAILS)) map.setPaintProperty(id, opacity, rough ? 0 : 1);
     // setPixelRatio does the same, but also ends the drag
     map._overridePixelRatio = rough ? map.getCanvas().width / this.canvas.clientWidth / 2 : undefined;
@@ -142,9 +141,17 @@ export class CityMap {
       this.paint(); // each layer has its own scale of colours
     }
     grades.forEach((grade, id) => {
+      // households are most, and look alike; each tile that a move brings in would be told of them all
+      const { properties, geometry } = shapes.features[id];
+      if (properties.personal && geometry?.type === 'Point') return;
       if (grade !== (before.grades[id] ?? USUAL)) this.map.setFeatureState({ source: 'layer', id }, { grade });
     });
     if (this.#shown.moving !== before.moving) this.map.getSource('moving').setData(moving);
+  }
+
+  /** Of a feature of the layer. */
+  grade({ id }) {
+    return this.#shown.grades[id];
   }
 
   /** @param pins each with kind, id, place, text, sign, tone and its row among those of one place */

@@ -154,7 +154,7 @@ class CityStage extends HTMLElement {
 
   #point(feature, point) {
     this.canvas.dataset.pointing = Boolean(feature);
-    const grade = feature?.source === 'layer' ? this.#told.grades[feature.state.grade ?? 0] : '';
+    const grade = feature?.source === 'layer' ? this.#told.grades[this.city.grade(feature)] : '';
     this.tip.textContent = feature ? [feature.properties.name, grade].filter(Boolean).join(' · ') : '';
     if (point) this.tip.style.translate = `${point.x + 14}px ${point.y + 14}px`;
   }

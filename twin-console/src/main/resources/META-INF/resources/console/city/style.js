@@ -24,6 +24,7 @@ export const POINTED = ['moving', 'points', 'households', 'lines', 'areas', 'bui
 
 /** What a sketch leaves out, each with the property that does so without cutting the tiles anew. */
 export const DETAILS = {
+  districts: 'fill-opacity',
   buildings: 'fill-extrusion-opacity',
   borders: 'line-layer-opacity',
   hatches: 'line-layer-opacity',
