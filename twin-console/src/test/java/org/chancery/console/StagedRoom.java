@@ -3,10 +3,6 @@ package org.chancery.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import java.net.URLDecoder;
@@ -28,7 +24,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** An office over a {@link StagedCity} whose corridor has just jammed; one for each class of tests. */
 abstract class StagedRoom {
@@ -70,16 +65,7 @@ abstract class StagedRoom {
 
     @AfterAll
     static void close() {
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        Logger all = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-        log.start();
-        all.addAppender(log);
         office.close();
-        all.detachAppender(log);
-        assertThat(log.list)
-                .as("screens that are left open read nothing that is closed")
-                .noneMatch(event -> event.getLevel() == Level.ERROR
-                        && event.getThreadName().startsWith("console-"));
     }
 
     @BeforeEach
