@@ -136,7 +136,7 @@ public interface Dispatch {
     record Grant(
             String caseNumber, String service, Instant at, Map<String, String> issued, Map<String, String> facts) {}
 
-    /** Which cases have read an entity, newest first. */
+    /** Which cases have read an entity, newest first. For data officers too, who erase what these have got. */
     List<Access> accesses(Actor actor, String entity, int most);
 
     record Access(String caseNumber, String purpose, List<String> attributes, Instant at) {}

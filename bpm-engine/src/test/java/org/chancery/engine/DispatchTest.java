@@ -212,7 +212,7 @@ class DispatchTest {
         engine.tasks().claim(OPERATOR, task);
         assertThat(engine.tasks().open(OPERATOR, task).values().get("power")).hasToString("1834.567");
         engine.tasks().complete(OPERATOR, task, Map.of());
-        assertThat(dispatch.accesses(OPERATOR, job.entity(), 9)).extracting(Access::attributes).containsExactly(List.of("power"));
+        assertThat(dispatch.accesses(OFFICER, job.entity(), 9)).extracting(Access::attributes).containsExactly(List.of("power"));
         String person = engine.erasures().persons(OFFICER, number).getFirst().id();
         engine.erasures().confirm(OTHER_OFFICER, engine.erasures().request(OFFICER, number, person, Erasures.Ground.COURT_ORDER, true));
         assertThat(engine.cases().view(OPERATOR, number).fields())

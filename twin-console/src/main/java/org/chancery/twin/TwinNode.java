@@ -85,7 +85,7 @@ public final class TwinNode implements Twin, AutoCloseable {
 
     private List<Topic> topics(TwinConfig config, ControlRoom room) {
         Mirror whole = replica.mirror();
-        List<Topic> topics = new ArrayList<>(List.of(new ReadTheTwin(whole)));
+        List<Topic> topics = new ArrayList<>(List.of(new ReadTheTwin(replica::current)));
         topics.addAll(new CityTopics(replica, whole, graph, reception, forecasts(), config.clock()).all(room));
         return topics;
     }

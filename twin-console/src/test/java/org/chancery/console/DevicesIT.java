@@ -19,13 +19,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
+import org.chancery.engine.Actor;
 import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Engine;
+import org.chancery.engine.Tasks;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
+import org.chancery.twin.Quality;
+import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 import org.chancery.twin.TwinNode;
 import org.chancery.twin.Uplink;
@@ -142,10 +145,10 @@ class DevicesIT {
     }
 
     @Test
-    void aHouseholdMovesOutAndTwoOfficersEraseItsReadings() throws IOException {
+    void aHouseholdMovesOutAndTwoOfficersEraseItsReadings() throws IOException, InterruptedException {
         ControlRoom room = office.part(Engine.class).controlRoom();
         room.devices().issue(FiledCase.actor(office, "admin"), List.of(METER), "");
-        room.households().present(ControlRoom.TWIN, Set.of(METER));
+        String inspection = inspected(room);
 
         Page operator = office.person("city");
         operator.navigate("devices?device=" + METER);
@@ -161,6 +164,7 @@ class DevicesIT {
         button(officer, "Show households").click();
         officer.locator(".tenancies tbody tr:nth-child(2) button").click();
         assertThat(officer.locator(".erasure-households .notice")).containsText("Household no. 1, until");
+        assertThat(officer.locator("#household-copies")).containsText(inspection);
         gallery.look(officer, "households-request", "en");
         button(officer, "Request").click();
         assertThat(officer.locator(".erasure-decision button")).hasText("Withdraw");
@@ -185,6 +189,36 @@ class DevicesIT {
         officer.navigate("verify");
         officer.locator("#receipt-file").setInputFiles(certificate);
         assertThat(officer.locator(".erasure")).containsText(METER + " reported of its household no. 1");
+
+        officer.navigate("erasures?device=" + METER);
+        officer.locator("#household-copies a").click();
+        assertThat(officer.locator(".erasure-persons")).containsText("Its latest count");
+        assertThat(officer.locator(".erasure-persons")).not().containsText(Pattern.compile("applicant|Stuck"));
+    }
+
+    /** The meter reports, and the inspector of its case sees that it is stuck. @return the case's number */
+    private String inspected(ControlRoom room) throws InterruptedException {
+        Instant now = office.part(Clock.class).instant();
+        office.part(TwinNode.class)
+                .journal()
+                .append(List.of(new Reading(METER, Terms.ENERGY, now, 1834.5, 1, Quality.STUCK)));
+        Actor operator = FiledCase.actor(office, "city");
+        Map<String, Object> facts =
+                Map.of("subject", METER, "alert", "", "evidence", "", "rule", "not-applied", "priority", 3L);
+        room.dispatch().open(operator, "iot", facts, METER);
+        String number = room.dispatch().caseOf(operator, METER).orElseThrow();
+        Tasks tasks = office.part(Engine.class).tasks();
+        Actor deng = FiledCase.actor(office, "inspector");
+        for (int left = 1_200; left > 0 && tasks.inbox(deng, number).isEmpty(); left--) {
+            Thread.sleep(50);
+        }
+
+        Page inspector = office.person("inspector", "en", ColorScheme.LIGHT, 1280, 800);
+        inspector.navigate("inbox?task=" + tasks.inbox(deng, number).getFirst().id());
+        assertThat(inspector.locator("chancery-form")).containsText(Pattern.compile("Its latest count.*Stuck"));
+        inspector.navigate("case/" + number);
+        assertThat(inspector.locator("body")).containsText(Pattern.compile("Its latest count[^A-Z]*Stuck"));
+        return number;
     }
 
     /** What {@code ./chancery verify} says. */

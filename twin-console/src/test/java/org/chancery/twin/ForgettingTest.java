@@ -153,9 +153,8 @@ class ForgettingTest {
 
     @Test
     void aStepThatReadsTheTwinHandsOverPersonalFields_andAfterAnErasureEmptyOnes() {
-        Map<String, String> asked = Map.of("workerInputs", "subject", "workerResults", "energy energyQuality personal");
-        Job job = new Job("job", Dispatch.READ, "case", "step", Map.of("subject", NEXT_DOOR.id()), asked);
-        ReadTheTwin step = new ReadTheTwin(twin.mirror());
+        Job job = reads(NEXT_DOOR, "energy energyQuality personal");
+        ReadTheTwin step = new ReadTheTwin(twin::current);
         assertThat(step.work(job))
                 .containsOnly(
                         entry("energy", new Dispatch.Personal("27182.818")),
@@ -167,6 +166,35 @@ class ForgettingTest {
         assertThat(step.work(job))
                 .containsEntry("energy", new Dispatch.Personal(""))
                 .containsEntry("energyQuality", new Dispatch.Personal(""));
+    }
+
+    @Test
+    void aStepIsToldThatTheLatestCountWasRejected_untilThatIsErased() {
+        twin.append(
+                new Reading(NEXT_DOOR.id(), Terms.ENERGY, NOON.plusSeconds(9_999), 1.0, 0, Quality.CLOCK_SHIFTED),
+                reading(NEXT_DOOR, 2, 1, Quality.IMPOSSIBLE));
+        ReadTheTwin step = new ReadTheTwin(twin::current);
+        Job job = reads(NEXT_DOOR, "energyQuality");
+        assertThat(step.work(job)).containsEntry("energyQuality", new Dispatch.Personal("IMPOSSIBLE"));
+
+        twin.ledger().keys().erase(NEXT_DOOR.id(), 1);
+
+        assertThat(step.work(job)).containsEntry("energyQuality", new Dispatch.Personal(""));
+    }
+
+    @Test
+    void aStepWaitsForANodeThatHasNotReadItsJournal_whichMayMarkAnyDevice() {
+        twin.restart(() -> {
+            twin.loseQuorum();
+            twin.ledger().cutTo(1);
+        });
+        assertThatThrownBy(() -> new ReadTheTwin(twin::current).work(reads(SCHOOL, "energy")))
+                .isInstanceOf(EngineException.NotCurrent.class);
+    }
+
+    private static Job reads(Entity meter, String results) {
+        Map<String, String> asked = Map.of("workerInputs", "subject", "workerResults", results);
+        return new Job("job", Dispatch.READ, "case", "step", Map.of("subject", meter.id()), asked);
     }
 
     @Test

@@ -55,6 +55,11 @@ public final class TrialTwin implements AutoCloseable {
         return replica.mirror();
     }
 
+    /** As {@link Replica#current}. */
+    public Mirror current() {
+        return replica.current();
+    }
+
     /** As {@link Twin#mirror}. */
     public Mirror mirror(Actor actor) {
         return replica.mirror(actor);

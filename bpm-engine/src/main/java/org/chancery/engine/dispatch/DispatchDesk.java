@@ -116,7 +116,9 @@ public final class DispatchDesk implements Dispatch {
 
     @Override
     public List<Access> accesses(Actor actor, String entity, int most) {
-        ControlRoom.mayWatch(actor);
+        if (!actor.is(Actor.Role.DATA_OFFICER)) {
+            ControlRoom.mayWatch(actor);
+        }
         return transactions.run(connection -> new AccessTable(connection).of(entity, Math.clamp(most, 0, Cases.MOST)));
     }
 

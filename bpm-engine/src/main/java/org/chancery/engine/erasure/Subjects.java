@@ -50,7 +50,7 @@ final class Subjects {
         List<Person> persons = new ArrayList<>();
         byPerson.forEach((person, kept) -> persons.add(new Person(
                 person,
-                person.equals(CasePersons.of(file).applicant()),
+                person.equals(file.applicant()),
                 !kept.isEmpty() && kept.stream().allMatch(Kept::isEmptied),
                 isErased(person),
                 kept.stream()

@@ -51,6 +51,8 @@ public final class ErasureWords {
         whom.addClassName("entry-fields");
         if (person.applicant()) {
             whom.add(new Span(say(locale, "erasure.applicant")));
+        } else if (person.fields().isEmpty()) {
+            whom.add(new Span(say(locale, "erasure.of-papers")));
         }
         if (person.former()) {
             whom.add(new Span(say(locale, "erasure.former")));

@@ -116,7 +116,8 @@ public class ErasuresView extends Screen implements BeforeEnterObserver {
             if (!number.getValue().isBlank()) {
                 chosen.add(new PersonsPanel(engine, refusals, words, number.getValue()));
             } else if (!device.getValue().isBlank() && twin.isPresent()) {
-                chosen.add(new HouseholdsPanel(households(), twin.get(), time, refusals, words, device.getValue()));
+                chosen.add(new HouseholdsPanel(
+                        engine.controlRoom(), twin.get(), time, refusals, words, device.getValue()));
             }
         } catch (EngineException refusal) {
             chosen.add(refusals.notice(refusal, getLocale()));

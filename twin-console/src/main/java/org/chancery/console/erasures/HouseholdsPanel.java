@@ -14,6 +14,10 @@ import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Notice;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Refusals;
+import org.chancery.console.shell.Rows;
+import org.chancery.engine.Cases;
+import org.chancery.engine.ControlRoom;
+import org.chancery.engine.Dispatch.Access;
 import org.chancery.engine.Erasures.Ground;
 import org.chancery.engine.Households;
 import org.chancery.engine.Households.Tenancy;
@@ -34,9 +38,8 @@ class HouseholdsPanel extends Section {
     private final String device;
     private final Div request = new Div();
 
-    HouseholdsPanel(
-            Households households, Twin twin, OfficeTime time, Refusals refusals, ErasureWords words, String device) {
-        this.households = households;
+    HouseholdsPanel(ControlRoom room, Twin twin, OfficeTime time, Refusals refusals, ErasureWords words, String device) {
+        this.households = room.households();
         this.refusals = refusals;
         this.words = words;
         this.device = device;
@@ -49,7 +52,23 @@ class HouseholdsPanel extends Section {
         } else {
             request.getElement().setAttribute("tabindex", "-1");
             add(new TenancyList(households, SignedIn.actor(), device, time, refusals, Optional.of(this::offer)), request);
+            copies(room.dispatch().accesses(SignedIn.actor(), device, Cases.MOST), time);
         }
+    }
+
+    /** What a case has read is under a key of that case. */
+    private void copies(List<Access> accesses, OfficeTime time) {
+        if (accesses.isEmpty()) {
+            return;
+        }
+        Rows rows = new Rows(
+                getTranslation("households.copies"),
+                List.of(getTranslation("case.number"), getTranslation("households.copies.read")));
+        accesses.forEach(access -> rows.row(
+                ErasuresView.link(access.caseNumber(), "case", access.caseNumber()),
+                new Span(time.minute(access.at(), getLocale()))));
+        rows.setId("household-copies");
+        add(new H2(getTranslation("households.copies")), new Paragraph(getTranslation("households.copies.text")), rows);
     }
 
     private Component offer(Tenancy tenancy) {

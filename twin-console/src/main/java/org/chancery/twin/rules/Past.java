@@ -35,7 +35,9 @@ record Past(Mirror mirror) {
         for (Entity entity : mirror.now().entities()) {
             Collection<Reading> last =
                     List.copyOf(mirror.now().reported(entity.id()).values());
-            if (!last.isEmpty()) {
+            if (mirror.isPersonal(entity.id())) {
+                last.forEach(reading -> shown.add(heard(reading)));
+            } else if (!last.isEmpty()) {
                 lookout.device(entity.id())
                         .ifPresent(device -> shown.addAll(readings(device, last, now, shown.size() < MOST)));
             }
@@ -44,6 +46,11 @@ record Past(Mirror mirror) {
                 .reversed());
         shown.forEach(event -> lookout.see(event, now));
         return shown;
+    }
+
+    /** As followers of the journal get it: what a lookout remembers, no erasure reaches. */
+    private static Reading heard(Reading it) {
+        return new Reading(it.device(), it.attribute(), it.at(), "", it.sequence(), Quality.SEALED);
     }
 
     private List<Reading> readings(Device device, Collection<Reading> last, Instant now, boolean room) {

@@ -163,6 +163,19 @@ public final class Replica implements Journal, AutoCloseable {
         return new NodeMirror(replay, sides, seals, true, any -> true);
     }
 
+    /**
+     * The same for a part that works also where the journal is not writable. What a node has still to read may say of any
+     * device that it is personal.
+     *
+     * @throws EngineException.NotCurrent while this node has not read its journal, or cannot read on
+     */
+    public Mirror current() {
+        if (replay.found().isEmpty() || replay.isBehind() || !replay.isSound()) {
+            throw Replay.notCurrent();
+        }
+        return mirror();
+    }
+
     /** For a part that answers people, and itself decides what they see of its shelves. */
     public Mirror mirror(Actor actor) {
         return mirror(actor, any -> true);

@@ -51,6 +51,10 @@ record Orders(Journal journal, Mirror mirror, Commands commands) {
                 .isPresent()) {
             return true;
         }
+        if (mirror.isPersonal(wish.device())) { // whether it needs one would tell what it reports
+            return last.map(order -> failed(order) || !order.value().equals(wish.value()))
+                    .orElse(!wish.usual());
+        }
         Optional<Order> contrary = last.filter(order -> !order.value().equals(wish.value()));
         return Optional.ofNullable(mirror.now().reported(wish.device()).get(wish.attribute()))
                 .map(reading -> !reading.value().equals(wish.value())
@@ -104,7 +108,11 @@ record Orders(Journal journal, Mirror mirror, Commands commands) {
 
     /** In both languages, as {@link Step#nameOf}. */
     private String why(Order order) {
-        String name = mirror.now().entity(order.device()).map(Step::nameOf).orElse(order.device());
+        String name = mirror.now()
+                .entity(order.device())
+                .filter(device -> !mirror.isPersonal(device.id()))
+                .map(Step::nameOf)
+                .orElse(order.device());
         return name + ": "
                 + Stream.of(Locale.SIMPLIFIED_CHINESE, Locale.ENGLISH)
                         .map(locale -> ResourceBundle.getBundle(REASONS, locale))
@@ -129,6 +137,7 @@ record Orders(Journal journal, Mirror mirror, Commands commands) {
                     .map(stage -> "stage %s %s %s".formatted(stage.at(), stage.stage(), stage.reason()))
                     .forEach(line -> text.append(line.strip()).append('\n'));
             Optional.ofNullable(mirror.now().reported(order.device()).get(order.attribute()))
+                    .filter(read -> !mirror.isPersonal(read.device())) // no erasure reaches the shelf
                     .ifPresent(
                             read -> text.append("read %s %s %s\n".formatted(read.at(), read.sequence(), read.value())));
         }

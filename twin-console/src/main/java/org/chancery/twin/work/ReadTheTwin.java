@@ -1,9 +1,12 @@
 package org.chancery.twin.work;
 
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.chancery.engine.Dispatch;
 import org.chancery.engine.Dispatch.Job;
 import org.chancery.twin.Entity;
@@ -18,10 +21,13 @@ import org.chancery.twin.State;
  * that can do without the value asks for {@code energyQuality} instead of {@code energy}: the name of the latest reading's
  * {@link Quality}. Variables stand in clear, so of a household's device either becomes a {@linkplain Dispatch.Personal
  * personal field} instead.
+ *
+ * @param current refuses while this node is behind: the step is done later then
  */
-public record ReadTheTwin(Mirror mirror) implements Topic {
+public record ReadTheTwin(Supplier<Mirror> current) implements Topic {
 
     private static final String QUALITY = "Quality";
+    private static final int MOST_REJECTED = 1_000;
 
     @Override
     public String name() {
@@ -30,6 +36,7 @@ public record ReadTheTwin(Mirror mirror) implements Topic {
 
     @Override
     public Map<String, Object> work(Job job) {
+        Mirror mirror = current.get();
         State city = mirror.now();
         Optional<Entity> entity = city.entity(job.entity());
         Map<String, Reading> reported = city.reported(job.entity());
@@ -39,7 +46,8 @@ public record ReadTheTwin(Mirror mirror) implements Topic {
                 continue;
             }
             Reading reading = reported.getOrDefault(name, reported.get(name.replaceFirst(QUALITY + "$", "")));
-            Optional<Object> told = Optional.ofNullable(reading).flatMap(it -> told(it, name));
+            Optional<Object> told = Optional.ofNullable(reading)
+                    .flatMap(it -> name.equals(it.attribute()) ? trusted(it) : quality(it, mirror));
             read.put(
                     name,
                     reading != null && mirror.isPersonal(job.entity())
@@ -49,12 +57,16 @@ public record ReadTheTwin(Mirror mirror) implements Topic {
         return read;
     }
 
-    /** Its value, or its quality; nothing of one that was erased. */
-    private static Optional<Object> told(Reading reading, String name) {
-        if (name.equals(reading.attribute())) {
-            return Optional.of(reading.value()).filter(any -> reading.quality() == Quality.TRUSTED);
-        }
-        return Optional.of(reading.quality()).filter(it -> it != Quality.SEALED).map(Quality::name);
+    private static Optional<Object> trusted(Reading reading) {
+        return Optional.of(reading.value()).filter(any -> reading.quality() == Quality.TRUSTED);
+    }
+
+    /** Those that were rejected since are in the history only. Nothing is told of one that was erased. */
+    private static Optional<Object> quality(Reading shown, Mirror mirror) {
+        return mirror.readings(shown.device(), shown.attribute(), shown.at(), Instant.MAX, MOST_REJECTED).stream()
+                .max(Comparator.comparingLong(Reading::sequence))
+                .filter(latest -> latest.value() instanceof Double || latest.value() instanceof String)
+                .map(latest -> latest.quality().name());
     }
 
     private static String text(Object value) {

@@ -237,6 +237,13 @@ class WatchTest {
         assertThat(twin.mirror().kept(Evidence.SHELF, alert.evidence()).orElseThrow())
                 .contains("REPLAY")
                 .doesNotContain("4711.25");
+
+        Lookout next =
+                new Lookout(Tables.NONE, twin.mirror().now()::entity, twin.config().zone(), CLOCK.instant());
+        assertThat(new Past(twin.mirror()).refill(next, CLOCK.instant()).toString())
+                .as("nor in the memory of a watch that begins anew")
+                .doesNotContain("4711.25");
+        assertThat(next.device(meter.id()).orElseThrow().heard()).isNotNull();
     }
 
     private static String corridor(String name) {

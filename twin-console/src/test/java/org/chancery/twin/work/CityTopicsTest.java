@@ -122,7 +122,25 @@ class CityTopicsTest {
                 .doesNotContainKey("place");
         Map<String, String> asked = Map.of("workerInputs", "subject", "workerResults", "energyQuality");
         Job read = new Job("job", Dispatch.READ, "first", "step", Map.of("subject", meter.id()), asked);
-        assertThat(new ReadTheTwin(city.twin.mirror()).work(read)).isEqualTo(Map.of("energyQuality", new Dispatch.Personal("STUCK")));
+        assertThat(new ReadTheTwin(city.twin::current).work(read)).isEqualTo(Map.of("energyQuality", new Dispatch.Personal("STUCK")));
+    }
+
+    @Test
+    void ordersToAPersonalDeviceTellNeitherWhatItReportsNorItsName() {
+        List<String> signals = city.onCorridor(Terms.SIGNAL);
+        Entity signal = city.twin.mirror().now().entity(signals.getFirst()).orElseThrow();
+        city.twin.describe(List.of(signal.having(Terms.PERSONAL, true)));
+        city.report(List.of(signal.id()), Quality.TRUSTED, Map.of(Terms.PROGRAMME, "peak"));
+        signals.forEach(id -> city.failing.put(id, "no-answer"));
+
+        Map<String, Object> told = work(job("twin-plan", Map.of("subject", CORRIDOR, "plan", "A")));
+
+        assertThat(told).as("that it needs no order would tell").containsEntry("orders", (long) signals.size());
+        assertThat(told.get("failures")).asString().contains(signal.id() + ": ");
+        assertThat(city.twin.mirror().kept(Orders.SHELF, (String) told.get("ordersHash")))
+                .get()
+                .asString()
+                .doesNotContain("\nread ");
     }
 
     @Test
