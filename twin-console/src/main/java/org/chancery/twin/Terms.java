@@ -93,6 +93,8 @@ public final class Terms {
     /** In km/h. */
     public static final String SPEED_LIMIT = "speedLimit";
 
+    /** Of a building or a parcel, such as {@code 示范路88号}; of a company or a licence, as its case gave it. */
+    public static final String STREET_ADDRESS = "streetAddress";
     /** Of a building, in metres. */
     public static final String HEIGHT = "height";
 

@@ -81,6 +81,7 @@ public final class Vocabulary {
     private static final List<String> DESCRIBED = List.of(
             Terms.NAME,
             Terms.SPEED_LIMIT,
+            Terms.STREET_ADDRESS,
             Terms.HEIGHT,
             Terms.USE,
             Terms.SECTOR,

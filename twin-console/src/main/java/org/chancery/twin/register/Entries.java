@@ -11,14 +11,13 @@ import org.chancery.engine.Dispatch.Grant;
 import org.chancery.twin.Entity;
 import org.chancery.twin.State;
 import org.chancery.twin.Terms;
-import org.locationtech.jts.geom.Geometry;
 
 /**
  * The entities that a granted case makes. One that founded a company ({@code companyName}, {@code creditCode}) makes it and
- * its business licence; each number that a case entered in a register is a licence. They stand at the building or parcel
- * whose name or id is the case's {@code address}; where there is none they have no place, and none is guessed.
+ * its business licence; each number that a case entered in a register is a licence. They have the case's {@code address},
+ * for which {@link Sites} has a place.
  */
-record Entries(State city, Grant grant) {
+record Entries(Grant grant) {
 
     private static final String NAME = "companyName";
     private static final String CODE = "creditCode";
@@ -38,9 +37,18 @@ record Entries(State city, Grant grant) {
         return all;
     }
 
+    /** Those that it has made and that stand nowhere yet. */
+    static Stream<Entity> unplaced(State city) {
+        return Stream.of(Terms.COMPANY, Terms.LICENCE)
+                .flatMap(type -> city.ofType(type).stream())
+                .filter(it -> it.value(Terms.CREDIT_CODE).or(() -> it.value(Terms.REGISTER)).isPresent())
+                .filter(it -> Stream.of(Terms.LOCATION, Terms.IN_BUILDING, Terms.ON_PARCEL)
+                        .noneMatch(it.attributes()::containsKey));
+    }
+
     private Entity company(String code) {
         String name = fact(NAME).orElseThrow();
-        Entity company = placed(Entity.of(Terms.COMPANY, encoded(code)))
+        Entity company = addressed(Entity.of(Terms.COMPANY, encoded(code)))
                 .called(name, name)
                 .having(Terms.CREDIT_CODE, code);
         return fact(SCOPE)
@@ -50,7 +58,7 @@ record Entries(State city, Grant grant) {
 
     /** The case's number is no part of it: whoever sees the city does not see every case. */
     private Entity licence(String register, String number) {
-        Entity licence = placed(Entity.of(Terms.LICENCE, encoded(register) + ":" + encoded(number)))
+        Entity licence = addressed(Entity.of(Terms.LICENCE, encoded(register) + ":" + encoded(number)))
                 .called(number, number)
                 .having(Terms.REGISTER, register)
                 .having(Terms.GRANTED_UNDER, grant.service())
@@ -60,29 +68,10 @@ record Entries(State city, Grant grant) {
                 .orElse(licence);
     }
 
-    private Entity placed(Entity entity) {
-        return site().map(site -> {
-                    String link = site.type().equals(Terms.BUILDING) ? Terms.IN_BUILDING : Terms.ON_PARCEL;
-                    Entity there = entity.linking(link, List.of(site.id()));
-                    Entity within = site.links(Terms.IN_DISTRICT).isEmpty()
-                            ? there
-                            : there.linking(Terms.IN_DISTRICT, site.links(Terms.IN_DISTRICT));
-                    return site.location()
-                            .map(Geometry::getInteriorPoint)
-                            .map(within::at)
-                            .orElse(within);
-                })
-                .orElse(entity);
-    }
-
-    private Optional<Entity> site() {
+    private Entity addressed(Entity entity) {
         return fact(ADDRESS)
-                .map(String::strip)
-                .flatMap(address -> Stream.of(Terms.BUILDING, Terms.PARCEL)
-                        .flatMap(type -> city.ofType(type).stream())
-                        .filter(site -> Stream.of(site.id(), site.name("zh-CN"), site.name("en"))
-                                .anyMatch(address::equalsIgnoreCase))
-                        .findFirst());
+                .map(address -> entity.having(Terms.STREET_ADDRESS, address))
+                .orElse(entity);
     }
 
     private Optional<String> fact(String name) {

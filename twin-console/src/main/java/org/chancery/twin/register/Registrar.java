@@ -10,11 +10,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.Dispatch.Grant;
+import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
 import org.chancery.twin.Journal;
 import org.chancery.twin.Mirror;
 import org.chancery.twin.State;
+import org.chancery.twin.Terms;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +40,7 @@ public final class Registrar implements AutoCloseable {
     private final Source source;
     private final Journal journal;
     private final Mirror mirror;
+    private Sites sites = new Sites(List.of());
 
     /** See {@link org.chancery.engine.Dispatch#grants}. */
     public interface Source {
@@ -57,6 +61,9 @@ public final class Registrar implements AutoCloseable {
 
     void round() {
         try {
+            if (journal.isWritable()) {
+                survey();
+            }
             Instant from = mirror.kept(SHELF, REACHED)
                     .map(reached -> Instant.parse(reached).minus(OVERLAP))
                     .orElse(Instant.EPOCH);
@@ -74,12 +81,33 @@ public final class Registrar implements AutoCloseable {
         }
     }
 
+    /** A building may be described after the company in it was registered, as all are when an office gets its city. */
+    private void survey() {
+        State city = mirror.now();
+        List<Entity> standing = Stream.of(Terms.BUILDING, Terms.PARCEL)
+                .flatMap(type -> city.ofType(type).stream())
+                .toList();
+        if (sites.are(standing)) {
+            return;
+        }
+        Sites found = new Sites(standing);
+        List<Event.Described> placed = Entries.unplaced(city)
+                .flatMap(entity -> found.place(entity).stream())
+                .map(Event.Described::new)
+                .toList();
+        if (!placed.isEmpty()) {
+            journal.append(placed);
+        }
+        sites = found;
+    }
+
     /** What the city has already stays as it is: somebody may have placed it since. */
     private void describe(List<Grant> grants) {
         State city = mirror.now();
         List<Event> events = grants.stream()
-                .flatMap(grant -> new Entries(city, grant).all().stream())
+                .flatMap(grant -> new Entries(grant).all().stream())
                 .filter(entity -> city.entity(entity.id()).isEmpty())
+                .map(entity -> sites.place(entity).orElse(entity))
                 .map(Event.Described::new)
                 .collect(Collectors.toCollection(ArrayList::new));
         Instant reached = mirror.kept(SHELF, REACHED).map(Instant::parse).orElse(Instant.EPOCH);

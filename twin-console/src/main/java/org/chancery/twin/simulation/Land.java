@@ -2,6 +2,7 @@ package org.chancery.twin.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
@@ -48,6 +49,9 @@ final class Land {
                 divide(block.inset(17), district, owed);
             }
         }
+        Map<String, String> addresses = HouseNumbers.of(buildings);
+        entities.replaceAll(
+                it -> addresses.containsKey(it.id()) ? it.having(Terms.STREET_ADDRESS, addresses.get(it.id())) : it);
     }
 
     private static List<Name> names(String pairs) {

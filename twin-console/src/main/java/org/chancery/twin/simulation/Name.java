@@ -9,7 +9,7 @@ record Name(String zh, String en) {
         return new Name(zh + moreZh, en + moreEn);
     }
 
-    /** The thing of this kind and number there: "Maple Street lamp 12". */
+    /** The thing of this kind and number there: "Spruce Street lamp 12". */
     Name numbered(String kindZh, String kindEn, int number) {
         return then(number + "号" + kindZh, " " + kindEn + " " + number);
     }

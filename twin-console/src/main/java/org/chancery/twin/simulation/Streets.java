@@ -22,15 +22,17 @@ public final class Streets {
     static final List<String> BESIDE = List.of("-b", "-c");
 
     private static final Name AVENUE = new Name("香樟大道", "Camphor Avenue");
+
+    // Five are those of the address library that the demonstration registers companies by.
     private static final List<Name> EAST_WEST = List.of(
-            new Name("窑岗路", "Kiln Road"),
-            new Name("米市路", "Rice Market Road"),
+            new Name("红柳路", "Tamarisk Road"),
+            new Name("天池大道", "Tianchi Avenue"),
             AVENUE,
             new Name("文津路", "Scholars Road"),
-            new Name("望岭路", "Hillview Road"));
+            new Name("示范路", "Model Road"));
     private static final List<Name> NORTH_SOUTH = List.of(
-            new Name("渡口街", "Ferry Street"),
-            new Name("枫林街", "Maple Street"),
+            new Name("胡杨巷", "Poplar Lane"),
+            new Name("云杉街", "Spruce Street"),
             new Name("钟楼街", "Bell Tower Street"),
             new Name("银杏街", "Ginkgo Street"),
             new Name("湖滨街", "Lakeside Street"));
