@@ -12,6 +12,7 @@ import org.chancery.console.access.People;
 import org.chancery.console.access.Reassurance;
 import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.api.StrangersPace;
+import org.chancery.console.city.CaseExhibits;
 import org.chancery.console.clock.ClockPanels;
 import org.chancery.console.erasures.ErasureWords;
 import org.chancery.console.inbox.TaskPanels;
@@ -120,9 +121,10 @@ class ConsoleParts {
             Texts texts,
             OfficeTime time,
             Folders folders,
+            CaseExhibits exhibits,
             ClockPanels clocks,
             LiveChanges live) {
-        return new TaskPanels(engine, modelTexts, refusals, people, texts, time, folders, clocks, live);
+        return new TaskPanels(engine, modelTexts, refusals, people, texts, time, folders, exhibits, clocks, live);
     }
 
     @Bean

@@ -136,6 +136,14 @@ public interface Dispatch {
     record Grant(
             String caseNumber, String service, Instant at, Map<String, String> issued, Map<String, String> facts) {}
 
+    /**
+     * Each text that a variable of a case of the city has held, oldest first; none of an applicant's case. For the twin,
+     * which keeps what such a case names by its hash.
+     */
+    List<Value> values(String caseNumber, String variable);
+
+    record Value(String text, Instant since) {}
+
     /** Which cases have read an entity, newest first. For data officers too, who erase what these have got. */
     List<Access> accesses(Actor actor, String entity, int most);
 

@@ -1,5 +1,6 @@
 package org.chancery.twin;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
@@ -26,6 +27,12 @@ public interface Twin {
         Mirror mirror = mirror(ControlRoom.TWIN);
         return mirror.now().entity(id).filter(entity -> !mirror.isPersonal(id)).map(entity -> entity.name(languageTag));
     }
+
+    /**
+     * The evidence that a case of the city was opened with, then its orders; nothing of any other case. They are for whoever
+     * may read that case, such as an inspector, who may not watch the city.
+     */
+    List<Exhibit> exhibits(Actor actor, String caseNumber);
 
     /** It asks who acts with each request. */
     Ngsi ngsi();

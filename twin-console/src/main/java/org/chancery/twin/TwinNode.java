@@ -16,6 +16,7 @@ import org.chancery.twin.register.Registrar;
 import org.chancery.twin.rules.Watch;
 import org.chancery.twin.state.Replica;
 import org.chancery.twin.work.CityTopics;
+import org.chancery.twin.work.Exhibits;
 import org.chancery.twin.work.ReadTheTwin;
 import org.chancery.twin.work.Topic;
 import org.chancery.twin.work.Worker;
@@ -34,6 +35,7 @@ public final class TwinNode implements Twin, AutoCloseable {
     private final Optional<SimulatedCity> simulated;
     private final Watch watch;
     private final Ngsi ngsi;
+    private final Exhibits exhibits;
 
     /**
      * Adds the journal's side ledger if there is none. If a part cannot start, nothing is left running.
@@ -50,6 +52,7 @@ public final class TwinNode implements Twin, AutoCloseable {
             replica = own(Replica.start(
                     config, engine.ledger().sides(), room.households(), () -> engine.ledgers().add(ControlRoom.TWIN, Journal.LEDGER)));
             Mirror whole = replica.mirror();
+            exhibits = new Exhibits(engine, whole);
             graph = own(new CityGraph(replica, mirror(ControlRoom.TWIN)));
             own(Registrar.start(room.dispatch()::grants, replica, whole));
             reception = own(listen(config, room, replica));
@@ -116,6 +119,11 @@ public final class TwinNode implements Twin, AutoCloseable {
     public Sparql sparql(Actor actor) {
         mirror(actor);
         return graph.sparql();
+    }
+
+    @Override
+    public List<Exhibit> exhibits(Actor actor, String caseNumber) {
+        return exhibits.of(actor, caseNumber);
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Dispatch;
 import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.engine.Dispatch.Effect;
+import org.chancery.engine.Dispatch.Value;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
@@ -105,6 +106,18 @@ record CityCases(Connection connection) {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    List<Value> values(String number, String variable) {
+        return Sql.ask(
+                connection,
+                "select d.TEXT_, min(d.TIME_) from CH_CASE c join ACT_HI_DETAIL d on d.PROC_INST_ID_ = c.ROOT_ID_"
+                        + " where c.NUMBER_ = ? and c.APPLICANT_ = ? and d.NAME_ = ? and d.TEXT_ <> ''"
+                        + " group by d.TEXT_ order by min(d.TIME_), d.TEXT_",
+                row -> new Value(row.getString(1), row.getTimestamp(2).toInstant()),
+                number,
+                TWIN,
+                variable);
     }
 
     List<Effect> effects(int most) {

@@ -115,6 +115,11 @@ public final class DispatchDesk implements Dispatch {
     }
 
     @Override
+    public List<Value> values(String caseNumber, String variable) {
+        return transactions.run(connection -> new CityCases(connection).values(caseNumber, variable));
+    }
+
+    @Override
     public List<Access> accesses(Actor actor, String entity, int most) {
         if (!actor.is(Actor.Role.DATA_OFFICER)) {
             ControlRoom.mayWatch(actor);

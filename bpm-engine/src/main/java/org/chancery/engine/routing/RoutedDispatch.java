@@ -81,6 +81,11 @@ public record RoutedDispatch(Dispatch main, RunningShards shards) implements Dis
     }
 
     @Override
+    public List<Value> values(String caseNumber, String variable) {
+        return main.values(caseNumber, variable);
+    }
+
+    @Override
     public List<Effect> effects(int most) {
         return main.effects(most);
     }

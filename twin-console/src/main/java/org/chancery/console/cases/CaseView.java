@@ -14,6 +14,8 @@ import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
+import org.chancery.console.city.CaseExhibits;
+import org.chancery.console.city.ExhibitsPanel;
 import org.chancery.console.clock.ClockPanel;
 import org.chancery.console.clock.ClockPanels;
 import org.chancery.console.erasures.ErasureWords;
@@ -71,6 +73,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
     private final OwnErasure own;
     private final OwnRating rating;
     private final RatedCase rated;
+    private final ExhibitsPanel evidence;
     private transient Shown shown;
     private String number = "";
     private long at = NOW;
@@ -86,6 +89,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
             ErasureWords erasures,
             ClockPanels clocks,
             Folders folders,
+            CaseExhibits exhibits,
             LiveChanges live) {
         super("case.title");
         this.engine = engine;
@@ -103,6 +107,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         this.seals = new Section(seal);
         this.rating = new OwnRating(engine, refusals);
         this.rated = new RatedCase(engine, texts, time, H2::new);
+        this.evidence = exhibits.panel(H2::new);
         this.own = new OwnErasure(engine, refusals, erasures);
         addClassNames("wide", "case-page");
         RouterLink back = new RouterLink(t("case.back"), CasesView.class);
@@ -113,7 +118,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         where.addClassName("where");
         Div below = new Div(facts, trail);
         below.addClassName("below");
-        add(back, past, head, clock, rating, rated, where, seals, papers, below, own);
+        add(back, past, head, clock, rating, rated, where, evidence, seals, papers, below, own);
         live.refresh(this, this::show);
     }
 
@@ -178,6 +183,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         Elements elements = Elements.in(engine.models().diagram(view.definitionId()));
         standing.show(view, elements, now.mine(), now.at() == NOW);
         facts.show(view);
+        evidence.show(number);
         seal(view, now.seal());
         trail.removeAll();
         trail.add(

@@ -7,6 +7,8 @@ import org.chancery.console.access.People;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.cases.CaseCourse;
 import org.chancery.console.cases.RatedCase;
+import org.chancery.console.city.CaseExhibits;
+import org.chancery.console.city.ExhibitsPanel;
 import org.chancery.console.clock.ClockPanels;
 import org.chancery.console.duties.DutyScreens;
 import org.chancery.console.papers.Folders;
@@ -27,6 +29,7 @@ public final class TaskPanels {
     final ClockPanels clocks;
     final OfficeTime time;
     private final Folders folders;
+    private final CaseExhibits exhibits;
     private final LiveChanges live;
     private final People people;
     private final Texts words;
@@ -39,6 +42,7 @@ public final class TaskPanels {
             Texts words,
             OfficeTime time,
             Folders folders,
+            CaseExhibits exhibits,
             ClockPanels clocks,
             LiveChanges live) {
         this.clocks = clocks;
@@ -49,6 +53,7 @@ public final class TaskPanels {
         this.words = words;
         this.time = time;
         this.folders = folders;
+        this.exhibits = exhibits;
         this.live = live;
     }
 
@@ -68,7 +73,9 @@ public final class TaskPanels {
             CaseCourse course = new CaseCourse(engine, texts, time, people, live, task.caseNumber());
             RatedCase rated = new RatedCase(engine, texts, time, H3::new);
             rated.show(task.caseNumber());
-            beside.add(rated, course, folders.panel(task.caseNumber(), H3::new), course.trail());
+            ExhibitsPanel evidence = exhibits.panel(H3::new);
+            evidence.show(task.caseNumber());
+            beside.add(rated, evidence, course, folders.panel(task.caseNumber(), H3::new), course.trail());
         }
         return beside;
     }
