@@ -308,6 +308,9 @@ class DispatchTest {
         assertThat(dispatch.grants(Instant.EPOCH, Set.of("address"), 9))
                 .extracting(Grant::issued, Grant::facts)
                 .containsExactly(tuple(Map.of("kiosks", "K-000001"), Map.of("address", "Mill Lane 4")));
+        assertThat(dispatch.values(number, "address"))
+                .as("or an applicant could name the hash of any evidence")
+                .isEmpty();
         assertThatThrownBy(() -> engine.cases().view(COLLEAGUE, number)).isInstanceOf(EngineException.NotFound.class);
     }
 

@@ -40,13 +40,6 @@ class ChangeOfLawIT {
 
     private static final Map<String, Object> REFUSAL =
             Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "不符");
-    private static final Map<String, Map<String, Object>> APPROVALS = Map.of(
-            "seal", Map.of("sealOutcome", "approve"),
-            "tax", Map.of("taxOutcome", "approve", "monthlyInvoices", 25, "maxAmount", 10000),
-            "social", Map.of("hrssOutcome", "approve"),
-            "medical", Map.of("nhsaOutcome", "approve"),
-            "fund", Map.of("hpfOutcome", "approve"),
-            "bank", Map.of("bankOutcome", "approve"));
 
     private final Gallery gallery = new Gallery(Path.of("target", "screens"));
     private Office office;
@@ -180,7 +173,7 @@ class ChangeOfLawIT {
             return;
         }
         complete("registrar", number, Map.of("registrarDecision", "grant"));
-        APPROVALS.forEach((clerk, values) -> complete(clerk, number, values));
+        FiledCase.APPROVALS.forEach((clerk, values) -> complete(clerk, number, values));
     }
 
     private String file(int place, int staff) {

@@ -18,6 +18,7 @@ import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -27,7 +28,11 @@ import org.chancery.console.shell.OfficeTime;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Alerts;
 import org.chancery.engine.ControlRoom;
+import org.chancery.engine.Engine;
+import org.chancery.engine.Tasks;
+import org.chancery.engine.TextHash;
 import org.chancery.twin.Entity;
+import org.chancery.twin.Forecasts;
 import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.Terms;
 import org.junit.jupiter.api.MethodOrderer;
@@ -146,6 +151,15 @@ class CityIT extends StagedRoom {
         StagedCity.WAITING.set(1000);
         assertThat(page.locator(".city-warnings")).containsText("限流");
         StagedCity.WAITING.set(0);
+
+        StagedCity.SOURCE.set(Forecasts.Source.RECORDING);
+        assertThat(page.locator(".city-source")).containsText("回放录制数据");
+        StagedCity.SOURCE.set(Forecasts.Source.SIMULATION);
+
+        String pitch = "document.querySelector('city-stage').city.map.getPitch()";
+        assertThat(page.evaluate(pitch + " > 30")).isEqualTo(true);
+        page.locator("#city-to-2d").press("Enter");
+        await().pollInSameThread().atMost(PATIENCE).until(() -> (Boolean) page.evaluate(pitch + " === 0"));
     }
 
     @Test
@@ -251,6 +265,25 @@ class CityIT extends StagedRoom {
     }
 
     @Test
+    void registeringACompanyPutsItAndItsLicenceAtItsAddress() {
+        String number = FiledCase.file(office, FiledCase.COMPANY);
+        FiledCase.complete(office, "registrar", number, Map.of("registrarDecision", "grant"));
+        FiledCase.APPROVALS.forEach((person, values) -> FiledCase.complete(office, person, number, values));
+
+        Page page = desk("city");
+        assertThat(page.locator("#city-figure-speed")).containsText(Pattern.compile("\\d+.km/h\\s*[1-9]\\d* jammed"));
+        page.locator("#city-to-parcels").press("Enter");
+        assertThat(page.locator("#city-to-parcels")).hasAttribute("aria-current", "true");
+        page.locator("#city-to-table").press("Enter");
+        page.locator("#city-q").fill(FiledCase.COMPANY);
+        assertThat(page.locator("#city-count")).containsText("1 found");
+        page.locator(".city-rows tbody a").press("Enter");
+        assertThat(page.locator(".city-panel a[href*='Licence']")).hasCount(1);
+        page.locator(".city-panel a[href*='Building']").press("Enter");
+        assertThat(page.locator(".city-panel .facts")).containsText(Pattern.compile("Height.*Address\\s*示范路88号"));
+    }
+
+    @Test
     void layersAreGeoJson_nowAndThen_forThoseWhoMayWatch() {
         Page program = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
         opened.add(program);
@@ -304,6 +337,58 @@ class CityIT extends StagedRoom {
         assertThat(page.locator("#city-cases [data-case]").first())
                 .hasAttribute("data-case", number);
         assertThat(page.locator("#city-cases [data-case]").first()).containsText("Overdue since 19:");
+    }
+
+    @Test
+    void yesterdaysInspectorBeganWithTheFrozenReadings_andWhatChangedIsPublishedInWords() { // log-ins end here too
+        Entity meter = city.ofType(Terms.METER)
+                .filter(one -> !one.isPersonal())
+                .toList()
+                .getLast();
+        city.stick(meter.id(), 4);
+        Alerts.Alert stuck = await().atMost(PATIENCE)
+                .until(
+                        () -> city.room().alerts().standing(ControlRoom.TWIN, Optional.empty()).stream()
+                                .filter(one -> one.rule().equals("stuck") && one.subject().equals(meter.id()))
+                                .filter(one -> one.caseNumber().isPresent())
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+        String number = stuck.caseNumber().orElseThrow();
+        Tasks tasks = office.part(Engine.class).tasks();
+        List<Tasks.Task> open = await().atMost(PATIENCE)
+                .until(() -> tasks.inbox(FiledCase.actor(office, "inspector"), number), all -> !all.isEmpty());
+
+        Page page = person("inspector", "en");
+        go(page, "inbox?task=" + open.getFirst().id());
+        assertThat(page.locator(".task-beside .exhibits"))
+                .containsText(Pattern.compile(meter.name("en") + "\\s*Power 4.2.kW\\s*Suspect: the value is stuck"));
+        page.locator(".exhibits").scrollIntoViewIfNeeded();
+        gallery.picture(page, "city-task-evidence");
+        go(page, "case/" + number);
+        page.locator(".case-page .exhibits summary").last().press("Enter");
+        String file = page.locator(".exhibits a").getAttribute("href");
+        assertThat(TextHash.of(page.request().get(file).text())).isEqualTo(stuck.evidence());
+        gallery.picture(page, "city-case-evidence");
+        assertThat(person("founder", "en").request().get(file).status()).isEqualTo(404);
+        opened.forEach(Page::close);
+
+        FiledCase.complete(office, "inspector", number, Map.of("finding", "repaired", "report", "A new meter"));
+        city.pass(Duration.ofMinutes(61));
+        for (int minute = 0; minute < 6; minute++) {
+            city.pass(Duration.ofMinutes(1));
+            city.report(0, 1);
+        }
+        await().atMost(PATIENCE)
+                .until(() -> city.room().alerts().alert(ControlRoom.TWIN, stuck.id()).state() == Alerts.State.CLEARED);
+        city.pass(Duration.ofMinutes(3)); // the case looks at the readings after seventy
+        await().atMost(PATIENCE).until(() -> !city.room().dispatch().effects(1).isEmpty());
+        Page anybody = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
+        opened.add(anybody);
+        anybody.navigate("city/effects");
+        assertThat(anybody.locator(".effect-better"))
+                .containsText(Pattern.compile(meter.name("en") + ".*trusted before the inspection, and \\d+% after it"));
+        gallery.picture(anybody, "city-effects");
     }
 
     /** An operator's browser without WebGL, which stays open: to load the console and to draw cost more than all else. */

@@ -16,6 +16,15 @@ public record FiledCase(String number) {
 
     static final String COMPANY = "乌鲁木齐天山云杉生态软件与数据技术开发服务有限责任公司";
 
+    /** By person, what the six offices enter after the registrar. */
+    static final Map<String, Map<String, Object>> APPROVALS = Map.of(
+            "seal", Map.of("sealOutcome", "approve"),
+            "tax", Map.of("taxOutcome", "approve", "monthlyInvoices", 25, "maxAmount", 10000),
+            "social", Map.of("hrssOutcome", "approve"),
+            "medical", Map.of("nhsaOutcome", "approve"),
+            "fund", Map.of("hpfOutcome", "approve"),
+            "bank", Map.of("bankOutcome", "approve"));
+
     /** The founder's application as entered; all people and firms are made up. */
     public static Map<String, Object> application(String company) {
         return Map.ofEntries(

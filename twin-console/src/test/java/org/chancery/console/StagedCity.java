@@ -56,6 +56,8 @@ final class StagedCity {
     /** Messages that wait, of a thousand that may. */
     static final AtomicLong WAITING = new AtomicLong();
 
+    static final AtomicReference<Forecasts.Source> SOURCE = new AtomicReference<>(Forecasts.Source.SIMULATION);
+
     private List<Entity> entities;
     private final Office office;
     private final Clock clock;
@@ -94,7 +96,7 @@ final class StagedCity {
 
         @Override
         public Source source() {
-            return Source.SIMULATION;
+            return SOURCE.get();
         }
 
         @Override

@@ -92,6 +92,26 @@ class SurveyTest {
     }
 
     @Test
+    void aDistrictIsAsItsAirIs_andTheKeyFiguresCountWhatIsTrusted() {
+        Entity district = Entity.of(Terms.DISTRICT, "d");
+        Entity station = device(Terms.AIR_STATION, "a").linking(Terms.IN_DISTRICT, List.of(district.id()));
+        List<Entity> meters = Stream.of("sound", "stuck", "silent")
+                .map(name -> device(Terms.METER, name))
+                .toList();
+        twin.describe(Stream.concat(Stream.of(district, station), meters.stream()).toList());
+        twin.append(
+                new Reading(station.id(), Terms.AQI, NOW, 230.0, 1, Quality.TRUSTED),
+                new Reading(meters.get(0).id(), Terms.POWER, NOW, 12.0, 1, Quality.TRUSTED),
+                new Reading(meters.get(1).id(), Terms.POWER, NOW, 99.0, 1, Quality.STUCK));
+        Survey.Totals totals = survey(NOW).totals();
+
+        assertThat(survey(NOW).on(Layer.AIR)).map(Spot::grade).containsExactly(Grade.HIGHEST, Grade.HIGHEST);
+        assertThat(totals.air().map(Spot::id)).contains(district.id());
+        assertThat(totals.power()).hasValue(12);
+        assertThat(List.of(totals.devices(), totals.silent(), totals.doubted())).containsExactly(4L, 1L, 1L);
+    }
+
+    @Test
     void whatHousesItselfHasNoPlace() {
         Entity company = Entity.of(Terms.COMPANY, "c");
         twin.describe(List.of(company.linking(Terms.IN_BUILDING, List.of(company.id()))));

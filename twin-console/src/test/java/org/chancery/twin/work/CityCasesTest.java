@@ -1,6 +1,7 @@
 package org.chancery.twin.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.twin.work.TrialCity.CORRIDOR;
 
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -21,14 +23,20 @@ import org.chancery.engine.Dispatch;
 import org.chancery.engine.Dispatch.Effect;
 import org.chancery.engine.Dispatch.Job;
 import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.Tasks;
+import org.chancery.engine.TextHash;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
 import org.chancery.processes.city.CityServices;
 import org.chancery.rules.LegalClock;
+import org.chancery.twin.Entity;
+import org.chancery.twin.Event;
+import org.chancery.twin.Evidence;
+import org.chancery.twin.Exhibit;
 import org.chancery.twin.Quality;
 import org.chancery.twin.Terms;
 import org.junit.jupiter.api.AfterAll;
@@ -189,13 +197,50 @@ class CityCasesTest {
         assertThat(effect(number).without()).isEmpty();
     }
 
+    @Test
+    void aClosedCaseStillHandsItsReadersTheEvidenceAndOrdersThatItsRecordsName() {
+        String frozen = keep("{\"device\":\"urn:ngsi-ld:Meter:school\"}");
+        city.traffic(Quality.TRUSTED, 48, 1400, 100);
+        String number = open("ctt", Map.of("subject", CORRIDOR, "rule", "congestion", "evidence", frozen));
+        complete(OPERATOR, number, "override", Map.of("plan", "NONE", "overrideReason", "施工取消"));
+        Exhibits exhibits = new Exhibits(engine, city.twin.mirror());
+        String records = engine.cases().trail(AUDITOR, number).stream()
+                .map(step -> record(step.leaf()))
+                .collect(Collectors.joining());
+
+        assertThat(status(number)).isEqualTo(Cases.Status.GRANTED);
+        assertThat(exhibits.of(OPERATOR, number))
+                .allMatch(one -> records.contains(TextHash.of(one.text().orElseThrow())))
+                .extracting(Exhibit::kind)
+                .containsExactly(Exhibit.Kind.EVIDENCE, Exhibit.Kind.ORDERS, Exhibit.Kind.ORDERS);
+        assertThatThrownBy(() -> exhibits.of(INSPECTOR, number)).isInstanceOf(EngineException.NotFound.class);
+
+        city.twin.append(new Event.Kept(Evidence.SHELF, frozen, Optional.of("{}")));
+        assertThat(exhibits.of(OPERATOR, number).getFirst().text()).as("altered").isEmpty();
+        keep("{\"device\":\"urn:ngsi-ld:Meter:school\"}");
+        assertThat(exhibits.of(OPERATOR, number).getFirst().text()).isPresent();
+        city.twin.describe(List.of(Entity.of(Terms.METER, "school").having(Terms.PERSONAL, true)));
+        assertThat(exhibits.of(OPERATOR, number).getFirst().text())
+                .as("a household's by now")
+                .isEmpty();
+    }
+
+    private static String keep(String evidence) {
+        city.twin.append(new Event.Kept(Evidence.SHELF, TextHash.of(evidence), Optional.of(evidence)));
+        return TextHash.of(evidence);
+    }
+
     private static Actor clerk(String group) {
         return new Actor("p-" + group, group, Set.of(Actor.Role.CLERK), Set.of(group));
     }
 
     private static String open(String service, String subject, String rule) {
+        return open(service, Map.of("subject", subject, "rule", rule, "priority", 2));
+    }
+
+    private static String open(String service, Map<String, Object> facts) {
         String key = UUID.randomUUID().toString();
-        dispatch.open(ControlRoom.TWIN, service, Map.of("subject", subject, "rule", rule, "priority", 2), key);
+        dispatch.open(ControlRoom.TWIN, service, facts, key);
         work();
         return dispatch.caseOf(ControlRoom.TWIN, key).orElseThrow();
     }
