@@ -67,7 +67,8 @@ class DispatchTest {
                 <camunda:property name="workerResults" value="power"/></camunda:properties></extensionElements>
               </serviceTask>
               <sequenceFlow id="f2" sourceRef="read" targetRef="agree"/>
-              <userTask id="agree" camunda:candidateGroups="city" camunda:formRef="note" camunda:formRefBinding="deployment"/>
+              <userTask id="agree" camunda:candidateGroups="city" camunda:formRef="note" camunda:formRefBinding="deployment"
+                camunda:dueDate="PT2H"/>
               <sequenceFlow id="f3" sourceRef="agree" targetRef="closed"/>
               <endEvent id="closed"/>
              </process>
@@ -154,6 +155,9 @@ class DispatchTest {
         assertThat(dispatch.cases(OPERATOR, Optional.empty()))
                 .extracting(CityCase::tokens)
                 .containsExactly(List.of("agree"));
+        assertThat(dispatch.cases(OPERATOR, Optional.empty()).getFirst().due())
+                .isPresent()
+                .isEqualTo(engine.tasks().inbox(OPERATOR).getFirst().due());
 
         String task = engine.tasks().inbox(OPERATOR).getFirst().id();
         engine.tasks().claim(OPERATOR, task);
@@ -161,8 +165,8 @@ class DispatchTest {
 
         assertThat(dispatch.cases(OPERATOR, Optional.empty())).isEmpty();
         assertThat(dispatch.cases(OPERATOR, Optional.of(reading)))
-                .extracting(CityCase::subject, CityCase::tokens)
-                .containsExactly(tuple(METER, List.of("read")));
+                .extracting(CityCase::subject, CityCase::tokens, CityCase::due)
+                .containsExactly(tuple(METER, List.of("read"), Optional.empty()));
         assertThat(dispatch.effects(9))
                 .extracting(Effect::caseNumber, Effect::what, Effect::before, Effect::after)
                 .containsExactly(tuple(number, "power", 3.0, 0.5));

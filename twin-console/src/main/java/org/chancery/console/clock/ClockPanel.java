@@ -27,7 +27,7 @@ public class ClockPanel extends Section {
     private static final Duration PACE = Duration.ofSeconds(20);
 
     private final transient ClockPanels with;
-    private final transient Optional<Instant> stepDue;
+    private transient Optional<Instant> stepDue;
     private final Div line = new Div();
     private final Paragraph why = new Paragraph();
     private final Div dates = new Div();
@@ -85,6 +85,9 @@ public class ClockPanel extends Section {
 
     private void draw(Optional<Standing> standing) {
         shown = standing;
+        // for good: once the case's dates have moved, the old one would pass for the step's own
+        standing.ifPresent(known ->
+                stepDue = stepDue.filter(due -> !due.equals(known.promised()) && !due.equals(known.statutory())));
         ClockWords words = with.words(getLocale());
         Optional<String> sentence = number.isEmpty() ? Optional.empty() : why(words, standing.filter(known -> hours(known).isEmpty()));
         setVisible(standing.isPresent() || sentence.isPresent());
@@ -101,10 +104,9 @@ public class ClockPanel extends Section {
         });
     }
 
-    /** The step's date, unless that is just one of the case's, or nothing runs. */
+    /** The step's own date, unless nothing runs. */
     private Optional<Instant> hours(Standing standing) {
-        return stepDue.filter(due -> standing.state() != State.PAUSED)
-                .filter(due -> !due.equals(standing.promised()) && !due.equals(standing.statutory()));
+        return stepDue.filter(due -> standing.state() != State.PAUSED);
     }
 
     private void drawLine(Standing standing) {

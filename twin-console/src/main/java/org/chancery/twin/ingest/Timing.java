@@ -45,7 +45,7 @@ final class Timing {
     /** @param follows whether it is of no earlier time than the device's last that was believed */
     Quality of(Holder device, Line report, Instant arrived, boolean follows) {
         boolean timely = isTimely(report, arrived);
-        if (timely || follows && hasWaited(device, report)) {
+        if (timely || follows && report.time().isBefore(arrived) && hasWaited(device, report)) {
             shifted.remove(device.id());
             return timely ? Quality.TRUSTED : Quality.LATE;
         }

@@ -50,6 +50,9 @@ final class Device {
 
     /** @param changed is told of each track that has to be judged again */
     void see(Reading reading, Instant now, Consumer<Track> changed) {
+        if (reading.quality() == Quality.LATE) {
+            return; // no sign of life either, or a gateway that holds all back would blind the rules unnoticed
+        }
         hear(reading.at().isBefore(now) && reading.quality().isTimely() ? reading.at() : now, changed);
         if (hasFallen(reading, changed)) {
             return;
@@ -62,7 +65,6 @@ final class Device {
             case IMPOSSIBLE -> count(Rule.IMPOSSIBLE, reading, changed);
             case SEALED -> {} // that it was heard is all that a rule may know
             case CLOCK_SHIFTED -> {} // its fault is counted, whose time is the node's
-            case LATE -> {}
         }
     }
 

@@ -125,9 +125,11 @@ record Equipment(Mirror mirror, Holds holds, ControlRoom room, Clock clock) {
                 .orElseGet(() -> mirror.isPersonal(device.id()) ? WELL : ofReadings(device, readings(device, window)));
     }
 
-    private static String ofReadings(Entity device, List<Reading> readings) {
+    private static String ofReadings(Entity device, List<Reading> all) {
+        List<Reading> readings =
+                all.stream().filter(one -> one.quality() != Quality.LATE).toList();
         return readings.stream()
-                .filter(reading -> reading.quality() != Quality.TRUSTED && reading.quality() != Quality.LATE)
+                .filter(reading -> reading.quality() != Quality.TRUSTED)
                 .max(Comparator.comparing(Reading::at))
                 .map(reading ->
                         code(reading.quality() == Quality.CLOCK_SHIFTED ? Fault.Kind.CLOCK_SHIFT : reading.quality()))

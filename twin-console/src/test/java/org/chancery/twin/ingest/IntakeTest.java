@@ -203,6 +203,23 @@ class IntakeTest {
     }
 
     @Test
+    void noDelayExplainsAClockThatIsAhead() {
+        send(site.occupancy(A, 1, 10), site.occupancy(B, 1, 10));
+
+        site.commits.acquireUninterruptibly();
+        CompletableFuture<?> slow = publish(cabinet, GATEWAY, site.occupancy(A, 2, 11));
+        await("it is being committed", site.commits::hasQueuedThreads);
+        long waiting = site.reception.standing().waiting();
+        CompletableFuture<?> ahead = publish(cabinet, GATEWAY, behind(B, 2, -5));
+        await("it waits", () -> site.reception.standing().waiting() > waiting);
+        site.pass(Duration.ofMinutes(10));
+        site.commits.release();
+        CompletableFuture.allOf(slow, ahead).join();
+
+        assertThat(qualities(B)).containsExactly(Quality.TRUSTED, Quality.CLOCK_SHIFTED);
+    }
+
+    @Test
     void whatWaitedWhileDevicesWereHeldBackIsLate() {
         send(site.occupancy(A, 1, 10));
         site.pass(Duration.ofMinutes(10));

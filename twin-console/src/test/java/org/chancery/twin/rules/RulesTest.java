@@ -134,6 +134,19 @@ class RulesTest {
     }
 
     @Test
+    void whoseReportsAllComeLateIsSilent_butABacklogIsHeldAgainstNobody() {
+        String heldBack = entry("held-back");
+        String caughtUp = entry("caught-up");
+        run(
+                40,
+                minute -> Stream.concat(
+                        traffic(heldBack, 5, minute == 0 ? Quality.TRUSTED : Quality.LATE),
+                        traffic(caughtUp, 5, minute % 10 == 0 ? Quality.TRUSTED : Quality.LATE)));
+        assertThat(ever).extracting(Alert::rule).containsOnly("silent");
+        assertThat(ever).extracting(Alert::subject).containsOnly(heldBack);
+    }
+
+    @Test
     void everyRuleHasWordsInBothLanguages() {
         for (Locale locale : List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)) {
             assertThat(ResourceBundle.getBundle("org.chancery.console.messages", locale)

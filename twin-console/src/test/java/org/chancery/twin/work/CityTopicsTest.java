@@ -197,6 +197,10 @@ class CityTopicsTest {
         Entity meter = Entity.of(Terms.METER, "trial").having(Terms.PERIOD, 60).having(Terms.PERSONAL, true);
         city.twin.describe(List.of(lamp, meter));
         assertThat(work("twin-device", lamp.id())).containsEntry("ailment", "silent");
+        city.report(List.of(lamp.id()), Quality.TRUSTED, Map.of(Terms.POWER, 0.4));
+        city.pass(Duration.ofHours(2));
+        city.report(List.of(lamp.id()), Quality.LATE, Map.of(Terms.POWER, 0.4));
+        assertThat(work("twin-device", lamp.id())).containsEntry("ailment", "silent");
         city.report(List.of(lamp.id(), meter.id()), Quality.STUCK, Map.of(Terms.POWER, 0.4));
         assertThat(work("twin-device", lamp.id())).containsEntry("ailment", "stuck");
         assertThat(work("twin-device", meter.id())).containsEntry("ailment", "none");
