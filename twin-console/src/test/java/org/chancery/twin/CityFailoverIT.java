@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.twin.WatchedTown.AUDITOR;
 import static org.chancery.twin.WatchedTown.BEGIN;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,6 +69,7 @@ class CityFailoverIT {
     @Test
     void theNextLeaderHasTheSameTwinAndBringsTheSameCaseAndOrdersToTheirEnd(@TempDir Path folder) {
         cluster.start(folder, clock);
+        aStandbyTakesAWriteToTheLeader();
         equip();
         String done = signals.get(0);
         String unread = signals.get(1);
@@ -117,6 +119,22 @@ class CityFailoverIT {
             eachOrderWasGivenOnceAndConfirmed(node.mirror().orders(number));
             oneAlertAndOneLawfulCase(node.engine(), alert.id(), number);
         }
+    }
+
+    private void aStandbyTakesAWriteToTheLeader() {
+        Node leader = cluster.leader();
+        Node standby = cluster.nodes.get((cluster.nodes.indexOf(leader) + 1) % cluster.nodes.size());
+        Ngsi.Request write = new Ngsi.Request(
+                "POST",
+                "https://city.test",
+                "/entityOperations/upsert",
+                Map.of("content-type", "application/json"),
+                "[{\"id\":\"urn:x:hall\",\"type\":\"Hall\"}]".getBytes(StandardCharsets.UTF_8));
+        Until.isDone(
+                "it is written", () -> standby.twin().ngsi().answer(ADMIN, write).status() < 300);
+        assertThat(cluster.leader().twin().ngsi().authorship(AUDITOR, "urn:x:hall").last())
+                .map(Ngsi.Write::by)
+                .contains(ADMIN.personId());
     }
 
     private void nothingIsLost(Mirror mirror) {
