@@ -103,6 +103,14 @@ class NgsiIT {
     }
 
     @Test
+    void aWriteWithoutAnIdIsRefused_andNotSentToTheLogIn() {
+        HttpResponse<String> answer = send("city", "POST", "/entities//attrs", "{\"seats\":3}", JSON);
+
+        assertStatus(answer, 400);
+        assertThat(answer.body()).contains("errors/BadRequestData");
+    }
+
+    @Test
     void anOperatorDescribesChangesFindsAndDeletes() {
         String hall = """
                 {"@context":"%s/jsonldContexts/city","id":"urn:x:hall.json","type":"Hall","name":"市政厅"}""".formatted(root);

@@ -1,0 +1,34 @@
+package org.chancery.console.ngsi;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.chancery.twin.Ngsi;
+import org.springframework.security.web.firewall.RequestRejectedException;
+import org.springframework.security.web.firewall.RequestRejectedHandler;
+import org.springframework.stereotype.Component;
+
+/**
+ * Answers what the firewall keeps from the broker, such as a path with an empty id. The server's page of errors leads to
+ * the log-in, whose 200 a program would take for the success of its write.
+ */
+@Component
+class UnfitAddress implements RequestRejectedHandler {
+
+    private static final String PROBLEM = """
+            {"type":"https://uri.etsi.org/ngsi-ld/errors/BadRequestData","title":"BadRequestData","status":400,\
+            "detail":"The path has an empty part, or it or a header has a character that is not taken there. \
+            Nothing was changed."}""";
+
+    @Override
+    public void handle(HttpServletRequest request, HttpServletResponse response, RequestRejectedException why)
+            throws IOException {
+        if (request.getRequestURI().startsWith(request.getContextPath() + Ngsi.ROOT + "/")) {
+            response.setStatus(HttpServletResponse.SC_BAD_REQUEST);
+            response.setContentType("application/json");
+            response.getWriter().write(PROBLEM);
+        } else {
+            response.sendError(HttpServletResponse.SC_BAD_REQUEST);
+        }
+    }
+}
