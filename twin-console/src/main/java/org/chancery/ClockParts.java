@@ -17,7 +17,13 @@ class ClockParts {
 
     @Bean
     ClockPanels clockPanels(
-            Engine engine, Texts texts, ModelTexts models, OfficeTime time, Refusals refusals, LiveChanges live, Clock clock) {
+            Engine engine,
+            Texts texts,
+            ModelTexts models,
+            OfficeTime time,
+            Refusals refusals,
+            LiveChanges live,
+            Clock clock) {
         return new ClockPanels(engine.workplace().deadlines(), texts, models, time, refusals, live, clock);
     }
 }

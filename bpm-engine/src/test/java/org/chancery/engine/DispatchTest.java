@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import org.chancery.engine.trial.TrialDatabase;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -26,6 +25,7 @@ import org.chancery.engine.Dispatch.Effect;
 import org.chancery.engine.Dispatch.Grant;
 import org.chancery.engine.Dispatch.Job;
 import org.chancery.engine.conformance.ModelReader;
+import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
 import org.junit.jupiter.api.AfterAll;
@@ -216,9 +216,14 @@ class DispatchTest {
         engine.tasks().claim(OPERATOR, task);
         assertThat(engine.tasks().open(OPERATOR, task).values().get("power")).hasToString("1834.567");
         engine.tasks().complete(OPERATOR, task, Map.of());
-        assertThat(dispatch.accesses(OFFICER, job.entity(), 9)).extracting(Access::attributes).containsExactly(List.of("power"));
+        assertThat(dispatch.accesses(OFFICER, job.entity(), 9))
+                .extracting(Access::attributes)
+                .containsExactly(List.of("power"));
         String person = engine.erasures().persons(OFFICER, number).getFirst().id();
-        engine.erasures().confirm(OTHER_OFFICER, engine.erasures().request(OFFICER, number, person, Erasures.Ground.COURT_ORDER, true));
+        engine.erasures()
+                .confirm(
+                        OTHER_OFFICER,
+                        engine.erasures().request(OFFICER, number, person, Erasures.Ground.COURT_ORDER, true));
         assertThat(engine.cases().view(OPERATOR, number).fields())
                 .extracting(Cases.Field::name, Cases.Field::state)
                 .containsExactly(tuple("power", Cases.Field.State.ERASED));

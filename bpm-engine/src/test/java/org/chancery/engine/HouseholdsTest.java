@@ -170,8 +170,7 @@ class HouseholdsTest {
         List<String> told = records(id);
         assertThat(told).hasSize(3);
         assertThat(told.get(1)).contains("tenancy-erasure-confirmed", "tenancy-begun");
-        assertThat(String.join("", records("")))
-                .doesNotContain(meter, OFFICER.personId(), SECOND_OFFICER.personId());
+        assertThat(String.join("", records(""))).doesNotContain(meter, OFFICER.personId(), SECOND_OFFICER.personId());
     }
 
     @Test
@@ -258,7 +257,9 @@ class HouseholdsTest {
         String id = erase(meter);
         assertThat(erasure(id).state()).isEqualTo(State.CONFIRMED);
         assertThat(households().key(TWIN, meter, 1)).isPresent();
-        assertThat(present(meter).tenancy()).as("nothing more is sealed under it").isEqualTo(2);
+        assertThat(present(meter).tenancy())
+                .as("nothing more is sealed under it")
+                .isEqualTo(2);
 
         engine.close();
         node.loseDatabase();
@@ -267,7 +268,9 @@ class HouseholdsTest {
 
         LicenceNode.until("it is carried out", () -> erasure(id).state() == State.ERASED);
         assertThat(households().key(TWIN, meter, 1)).isEmpty();
-        assertThat(records(id)).filteredOn(one -> one.contains("tenancy-erased")).hasSize(1);
+        assertThat(records(id))
+                .filteredOn(one -> one.contains("tenancy-erased"))
+                .hasSize(1);
         LicenceNode.agrees(engine);
     }
 

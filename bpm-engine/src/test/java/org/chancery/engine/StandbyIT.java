@@ -84,22 +84,27 @@ class StandbyIT extends OnThreeNodes {
         Households first = here.controlRoom().households();
         Households second = there.controlRoom().households();
         assertThat(first.key(ControlRoom.TWIN, device, 1)).isEmpty();
-        byte[] key = leading.present(ControlRoom.TWIN, Set.of(device)).get(device).secret();
+        byte[] key =
+                leading.present(ControlRoom.TWIN, Set.of(device)).get(device).secret();
         assertThat(second.key(ControlRoom.TWIN, device, 1))
                 .as("a standby has a key that was made just now")
                 .hasValue(key);
-        await("also one that missed it before", () -> first.key(ControlRoom.TWIN, device, 1)
-                .isPresent());
+        await(
+                "also one that missed it before",
+                () -> first.key(ControlRoom.TWIN, device, 1).isPresent());
 
         first.moveIn(ADMIN, device, 1);
         String id = first.request(OFFICER, device, 1, Erasures.Ground.PERSON_REQUEST);
         second.confirm(SECOND_OFFICER, id);
 
-        await("it is carried out on every voter", () -> second.erasure(OFFICER, id)
-                .filter(erasure -> erasure.purged().size() == nodes.size())
-                .isPresent());
+        await(
+                "it is carried out on every voter",
+                () -> second.erasure(OFFICER, id)
+                        .filter(erasure -> erasure.purged().size() == nodes.size())
+                        .isPresent());
         assertThat(List.of(leading, first, second))
-                .allSatisfy(node -> assertThat(node.key(ControlRoom.TWIN, device, 1)).isEmpty());
+                .allSatisfy(node ->
+                        assertThat(node.key(ControlRoom.TWIN, device, 1)).isEmpty());
         assertThat(leading.present(ControlRoom.TWIN, Set.of(device)).get(device).tenancy())
                 .isEqualTo(2);
         assertThat(second.certificate(OFFICER, id).text()).contains("tenancy-erased", device);

@@ -50,7 +50,10 @@ public final class TwinNode implements Twin, AutoCloseable {
         ControlRoom room = engine.controlRoom();
         try {
             replica = own(Replica.start(
-                    config, engine.ledger().sides(), room.households(), () -> engine.ledgers().add(ControlRoom.TWIN, Journal.LEDGER)));
+                    config,
+                    engine.ledger().sides(),
+                    room.households(),
+                    () -> engine.ledgers().add(ControlRoom.TWIN, Journal.LEDGER)));
             Mirror whole = replica.mirror();
             exhibits = new Exhibits(engine, whole);
             graph = own(new CityGraph(replica, mirror(ControlRoom.TWIN)));

@@ -334,8 +334,7 @@ class CityIT extends StagedRoom {
         opened.add(page);
         assertThat(page.locator("#city-calls")).containsText("Needs you");
         assertThat(page.locator("#city-figure-cases")).containsText("1 overdue");
-        assertThat(page.locator("#city-cases [data-case]").first())
-                .hasAttribute("data-case", number);
+        assertThat(page.locator("#city-cases [data-case]").first()).hasAttribute("data-case", number);
         assertThat(page.locator("#city-cases [data-case]").first()).containsText("Overdue since 19:");
     }
 
@@ -349,7 +348,8 @@ class CityIT extends StagedRoom {
         Alerts.Alert stuck = await().atMost(PATIENCE)
                 .until(
                         () -> city.room().alerts().standing(ControlRoom.TWIN, Optional.empty()).stream()
-                                .filter(one -> one.rule().equals("stuck") && one.subject().equals(meter.id()))
+                                .filter(one -> one.rule().equals("stuck")
+                                        && one.subject().equals(meter.id()))
                                 .filter(one -> one.caseNumber().isPresent())
                                 .findFirst(),
                         Optional::isPresent)
@@ -380,14 +380,16 @@ class CityIT extends StagedRoom {
             city.report(0, 1);
         }
         await().atMost(PATIENCE)
-                .until(() -> city.room().alerts().alert(ControlRoom.TWIN, stuck.id()).state() == Alerts.State.CLEARED);
+                .until(() ->
+                        city.room().alerts().alert(ControlRoom.TWIN, stuck.id()).state() == Alerts.State.CLEARED);
         city.pass(Duration.ofMinutes(3)); // the case looks at the readings after seventy
         await().atMost(PATIENCE).until(() -> !city.room().dispatch().effects(1).isEmpty());
         Page anybody = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
         opened.add(anybody);
         anybody.navigate("city/effects");
         assertThat(anybody.locator(".effect-better"))
-                .containsText(Pattern.compile(meter.name("en") + ".*trusted before the inspection, and \\d+% after it"));
+                .containsText(
+                        Pattern.compile(meter.name("en") + ".*trusted before the inspection, and \\d+% after it"));
         gallery.picture(anybody, "city-effects");
     }
 

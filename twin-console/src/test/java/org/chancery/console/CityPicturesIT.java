@@ -1,7 +1,6 @@
 package org.chancery.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
@@ -51,7 +50,8 @@ class CityPicturesIT extends StagedRoom {
                         .id(),
                 4);
         city.pass(Duration.ofMinutes(1));
-        Actor colleague = office.part(Accounts.class).byName("city2").orElseThrow().actor();
+        Actor colleague =
+                office.part(Accounts.class).byName("city2").orElseThrow().actor();
         city.room().alerts().escalate(colleague, jam.id(), "K3 +12 min, K7 +15 min");
     }
 
@@ -133,7 +133,8 @@ class CityPicturesIT extends StagedRoom {
     }
 
     private void picture(Page page, String name) {
-        page.locator(".city-board:not([aria-busy]) city-stage[data-state=drawn]").waitFor();
+        page.locator(".city-board:not([aria-busy]) city-stage[data-state=drawn]")
+                .waitFor();
         page.evaluate(DRAWN);
         gallery.picture(page, "city-" + name);
     }

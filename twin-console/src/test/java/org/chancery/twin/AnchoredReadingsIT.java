@@ -3,11 +3,6 @@ package org.chancery.twin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.Erasures;
-import org.chancery.engine.Households;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,12 +19,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.chancery.console.clock.SetClock;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineNode;
+import org.chancery.engine.Erasures;
+import org.chancery.engine.Households;
 import org.chancery.ledger.Anchor;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Quorum;
@@ -178,24 +178,36 @@ class AnchoredReadingsIT {
     @Test
     void aHouseholdsReadingIsProved_untilTwoOfficersEraseIt_andThenAllOthersOfItsEntryStillAre() throws IOException {
         Instant at = READINGS.getFirst().at();
-        String own = leader.mirror().proof(HOME.id(), Terms.ENERGY, at).orElseThrow().text();
+        String own =
+                leader.mirror().proof(HOME.id(), Terms.ENERGY, at).orElseThrow().text();
         assertThat(verified(own, 0)).contains(HOME.id() + " reported energy = 1834.5 for ");
 
         Households households = engine.controlRoom().households();
         engine.controlRoom().devices().issue(holding(Role.ADMINISTRATOR, "admin"), List.of(HOME.id()), "");
-        String erasure = households.request(holding(Role.DATA_OFFICER, "one"), HOME.id(), 1, Erasures.Ground.PERSON_REQUEST);
+        String erasure =
+                households.request(holding(Role.DATA_OFFICER, "one"), HOME.id(), 1, Erasures.Ground.PERSON_REQUEST);
         households.confirm(holding(Role.DATA_OFFICER, "other"), erasure);
 
         try (Replica anew = Replica.start(
-                new TwinConfig(folder.resolve("anew"), CLOCK), quorum.ledger("voter-3").sides(), households, () -> {})) {
-            Until.holds("it has read all", () -> !anew.mirror().now().reported(READINGS.getLast().device()).isEmpty());
+                new TwinConfig(folder.resolve("anew"), CLOCK),
+                quorum.ledger("voter-3").sides(),
+                households,
+                () -> {})) {
+            Until.holds(
+                    "it has read all",
+                    () -> !anew.mirror()
+                            .now()
+                            .reported(READINGS.getLast().device())
+                            .isEmpty());
             for (Replica node : List.of(leader, anew)) {
                 assertThat(node.mirror().readings(HOME.id(), Terms.ENERGY, Instant.MIN, Instant.MAX, 99))
                         .hasSize(20)
                         .allMatch(reading -> reading.number().isEmpty());
                 assertThatThrownBy(() -> node.mirror().proof(HOME.id(), Terms.ENERGY, at))
                         .isInstanceOf(EngineException.NotFound.class);
-                Until.holds("it has the anchor", () -> proof(node, READINGS.getFirst()).isPresent());
+                Until.holds(
+                        "it has the anchor",
+                        () -> proof(node, READINGS.getFirst()).isPresent());
                 verified(proof(node, READINGS.getFirst()).orElseThrow().text(), 0);
             }
         }

@@ -81,7 +81,10 @@ final class CityCluster implements AutoCloseable {
             Path folder = data.resolve("twin");
             TwinNode twin = TwinNode.start(new TwinConfig(folder, clock), engine);
             nodes.add(new Node(
-                    quorum, engine, twin, new Cabinet.Door(twin.intake().standing().broker(), folder)));
+                    quorum,
+                    engine,
+                    twin,
+                    new Cabinet.Door(twin.intake().standing().broker(), folder)));
         };
     }
 

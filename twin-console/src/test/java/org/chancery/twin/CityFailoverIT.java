@@ -114,7 +114,9 @@ class CityFailoverIT {
         assertThat(switched).containsExactlyInAnyOrderElementsOf(signals);
         Map<String, Object> after = picture(cluster.leader().mirror().now());
         for (Node node : cluster.nodes) {
-            Until.isDone("its twin is the leader's", () -> after.equals(picture(node.mirror().now())));
+            Until.isDone(
+                    "its twin is the leader's",
+                    () -> after.equals(picture(node.mirror().now())));
             nothingIsLost(node.mirror());
             eachOrderWasGivenOnceAndConfirmed(node.mirror().orders(number));
             oneAlertAndOneLawfulCase(node.engine(), alert.id(), number);
@@ -131,8 +133,13 @@ class CityFailoverIT {
                 Map.of("content-type", "application/json"),
                 "[{\"id\":\"urn:x:hall\",\"type\":\"Hall\"}]".getBytes(StandardCharsets.UTF_8));
         Until.isDone(
-                "it is written", () -> standby.twin().ngsi().answer(ADMIN, write).status() < 300);
-        assertThat(cluster.leader().twin().ngsi().authorship(AUDITOR, "urn:x:hall").last())
+                "it is written",
+                () -> standby.twin().ngsi().answer(ADMIN, write).status() < 300);
+        assertThat(cluster.leader()
+                        .twin()
+                        .ngsi()
+                        .authorship(AUDITOR, "urn:x:hall")
+                        .last())
                 .map(Ngsi.Write::by)
                 .contains(ADMIN.personId());
     }
@@ -186,7 +193,8 @@ class CityFailoverIT {
         List<String> all = Stream.concat(detectors.stream(), signals.stream()).toList();
         Map<String, String> keys = new HashMap<>(PATIENT.on(() -> devices.issue(ADMIN, List.of(Cabinet.NAME), "")));
         keys.putAll(PATIENT.on(() -> devices.issue(ADMIN, all, Cabinet.NAME)));
-        cluster.nodes.forEach(node -> assertThat(node.engine().catchUp(PATIENCE)).isTrue());
+        cluster.nodes.forEach(
+                node -> assertThat(node.engine().catchUp(PATIENCE)).isTrue());
         cabinet = new Cabinet(cluster.nodes.stream().map(Node::door).toList(), keys, clock, (signal, what, value) -> {
             switched.add(signal);
             return Optional.empty();

@@ -71,7 +71,9 @@ class ClosedLoopIT {
             List<Effect> effects = city.dispatch().effects(Cases.MOST);
             assertThat(effects).extracting(Effect::caseNumber).containsExactly(number);
             Effect effect = effects.getFirst();
-            assertThat(effect.after()).isLessThan(effect.before()).isLessThan(effect.without().orElseThrow());
+            assertThat(effect.after())
+                    .isLessThan(effect.before())
+                    .isLessThan(effect.without().orElseThrow());
             assertThat(new String(city.engine.ledger().leaf(effect.leaf()).publicPart(), UTF_8))
                     .contains("\"effectBefore\":", "\"effectAfter\":", "\"ordersHash\":\"");
             assertThat(WatchedTown.objections(city.engine)).isEmpty();

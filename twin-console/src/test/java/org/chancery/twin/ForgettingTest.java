@@ -3,10 +3,8 @@ package org.chancery.twin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
+import static org.assertj.core.api.Assertions.tuple;
 
-import org.chancery.ledger.Ledger;
-import org.chancery.twin.journal.Scribe;
-import java.time.Duration;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -29,15 +28,16 @@ import org.chancery.engine.Dispatch;
 import org.chancery.engine.Dispatch.Job;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.HouseholdKeys;
+import org.chancery.ledger.Ledger;
 import org.chancery.twin.journal.EventFormat;
 import org.chancery.twin.journal.Packer;
+import org.chancery.twin.journal.Scribe;
 import org.chancery.twin.journal.Sealed;
 import org.chancery.twin.work.ReadTheTwin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.tuple;
 
 /** I6 for households: what their meters report is nowhere in clear, and goes with the key of their tenancy. */
 class ForgettingTest {
@@ -215,7 +215,10 @@ class ForgettingTest {
 
     @Test
     void aReadingThatWasLeftOpenForWantOfTheMarkIsNotWritten() {
-        Ledger ledger = twin.ledger().of(twin.config().folder().toString()).ledger(Journal.LEDGER).orElseThrow();
+        Ledger ledger = twin.ledger()
+                .of(twin.config().folder().toString())
+                .ledger(Journal.LEDGER)
+                .orElseThrow();
         Scribe.Lead lead = new Scribe.Lead(ledger, ledger.writableTerm().orElseThrow());
         try (Scribe scribe = new Scribe(() -> Optional.of(lead), HOME.id()::equals, clock, Duration.ZERO)) {
             assertThatThrownBy(() -> scribe.commit(List.of(AT_HOME))).isInstanceOf(EngineException.NoQuorum.class);
@@ -258,7 +261,8 @@ class ForgettingTest {
         assertThat(value.open(sealed, key.secret())).map(Sealed.Opened::reading).contains(AT_HOME);
         assertThat(value.open(later, key.secret())).isEmpty();
         assertThat(underAnotherLeaf.open(sealed, key.secret())).isEmpty();
-        assertThat(new Sealed(1, value.leaf(), new byte[3]).open(sealed, key.secret())).isEmpty();
+        assertThat(new Sealed(1, value.leaf(), new byte[3]).open(sealed, key.secret()))
+                .isEmpty();
     }
 
     @Test

@@ -66,9 +66,8 @@ final class WatchedTown implements AutoCloseable {
         engine = EngineNode.start(config, ledger, new KeysInMemory());
         twin = TwinNode.start(new TwinConfig(folder, clock).simulating(setup), engine);
         twin.journal()
-                .follow(events -> events.stream()
-                        .filter(Order.class::isInstance)
-                        .forEach(order -> stages.add((Order) order)));
+                .follow(events ->
+                        events.stream().filter(Order.class::isInstance).forEach(order -> stages.add((Order) order)));
         town = twin.simulated().orElseThrow();
         Until.isDone("it takes messages", () -> twin.intake().standing().taking());
     }
@@ -88,9 +87,8 @@ final class WatchedTown implements AutoCloseable {
     /** Until its cases of traffic wait. Orders are read back by the town's next second, so that one is let pass. */
     void rest() {
         Until.isDone("the office has done what is due", () -> {
-            List<Order> open = orders().stream()
-                    .filter(order -> !order.stage().isLast())
-                    .toList();
+            List<Order> open =
+                    orders().stream().filter(order -> !order.stage().isLast()).toList();
             if (!open.isEmpty() && open.stream().allMatch(order -> order.stage() == Order.Stage.APPLIED)) {
                 go(1);
             }

@@ -276,7 +276,16 @@ public final class Casework {
                         workplace,
                         workbench,
                         new ControlRoomDesks(
-                                        config, shard, ledger, opening, keys, engine, transactions, models, cases, rounds)
+                                        config,
+                                        shard,
+                                        ledger,
+                                        opening,
+                                        keys,
+                                        engine,
+                                        transactions,
+                                        models,
+                                        cases,
+                                        rounds)
                                 .open(),
                         PlainFailures.of(Seals.class, seals),
                         PlainFailures.of(Erasures.class, erasures),

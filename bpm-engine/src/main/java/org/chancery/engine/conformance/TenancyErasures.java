@@ -102,7 +102,8 @@ final class TenancyErasures {
     void write(PackedOut out) {
         out.texts(open.keySet());
         open.values()
-                .forEach(told -> out.texts(List.of(told.keys(), told.ground(), told.requestedBy(), told.confirmedBy())));
+                .forEach(
+                        told -> out.texts(List.of(told.keys(), told.ground(), told.requestedBy(), told.confirmedBy())));
     }
 
     void read(PackedIn in) {

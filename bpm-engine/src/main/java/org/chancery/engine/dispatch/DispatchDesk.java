@@ -1,6 +1,5 @@
 package org.chancery.engine.dispatch;
 
-import org.chancery.ledger.PersonKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.chancery.engine.identity.Acting;
 import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.operation.ServiceStops;
 import org.chancery.engine.shard.OwnShard;
+import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.ProcessEngine;
 
 /** {@link Dispatch} over one engine. */

@@ -1,8 +1,5 @@
 package org.chancery.engine.dispatch;
 
-import org.chancery.ledger.PersonKeys;
-import org.chancery.engine.casefile.FieldTable;
-import org.chancery.engine.casefile.CasePersons;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.time.Clock;
@@ -22,20 +19,29 @@ import org.chancery.engine.Dispatch.Access;
 import org.chancery.engine.Dispatch.Job;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.casefile.CaseFile;
+import org.chancery.engine.casefile.CasePersons;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.CaseTransitions;
+import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.identity.Acting;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.model.ProcessFile;
+import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.ExternalTaskService;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.externaltask.ExternalTaskQueryBuilder;
 import org.operaton.bpm.engine.externaltask.LockedExternalTask;
 
 /** The external tasks that the twin does, as a worker within the node. For any thread. */
-record Jobs(ExternalTaskService tasks, DeployedFiles files, Transactions transactions, PersonKeys keys, String worker, Clock clock) {
+record Jobs(
+        ExternalTaskService tasks,
+        DeployedFiles files,
+        Transactions transactions,
+        PersonKeys keys,
+        String worker,
+        Clock clock) {
 
     private static final int ATTEMPTS = 3;
     private static final Duration AGAIN_AFTER = Duration.ofSeconds(10);
@@ -94,11 +100,12 @@ record Jobs(ExternalTaskService tasks, DeployedFiles files, Transactions transac
 
     private void seal(Connection connection, Job job, Map<String, Object> results) {
         String person = person(connection, job);
-        keys.find(person).ifPresent(key -> results.forEach((field, value) -> {
-            if (value instanceof Dispatch.Personal it) {
-                new FieldTable(connection, keys).put(job.caseNumber(), field, person, key, it.text());
-            }
-        }));
+        keys.find(person)
+                .ifPresent(key -> results.forEach((field, value) -> {
+                    if (value instanceof Dispatch.Personal it) {
+                        new FieldTable(connection, keys).put(job.caseNumber(), field, person, key, it.text());
+                    }
+                }));
     }
 
     private static String person(Connection connection, Job job) {

@@ -82,7 +82,13 @@ public final class HouseholdDesk implements Households {
 
     @Override
     public List<Tenancy> tenancies(Actor actor, String device) {
-        admit(actor, "households.keepers-only", Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.AUDITOR, Role.DATA_OFFICER);
+        admit(
+                actor,
+                "households.keepers-only",
+                Role.ADMINISTRATOR,
+                Role.CITY_OPERATOR,
+                Role.AUDITOR,
+                Role.DATA_OFFICER);
         return transactions.run(connection -> tenancies(connection, device, actor.is(Role.DATA_OFFICER)));
     }
 

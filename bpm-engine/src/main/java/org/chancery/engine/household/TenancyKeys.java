@@ -58,13 +58,15 @@ final class TenancyKeys {
 
     private Map<String, Key> present(List<String> devices, Map<String, Integer> last) {
         Map<String, Integer> tenancies = new HashMap<>();
-        devices.forEach(device -> tenancies.put(device, present(device, last.getOrDefault(device, TenancyTable.FIRST))));
+        devices.forEach(device ->
+                tenancies.put(device, present(device, last.getOrDefault(device, TenancyTable.FIRST))));
         List<String> names =
                 devices.stream().map(one -> name(one, tenancies.get(one))).toList();
         try {
             Map<String, byte[]> secrets = keys.createAll(names);
             Map<String, Key> found = new HashMap<>();
-            tenancies.forEach((device, number) -> found.put(device, new Key(number, secrets.get(name(device, number)))));
+            tenancies.forEach((device, number) ->
+                    found.put(device, new Key(number, secrets.get(name(device, number)))));
             return found;
         } catch (IllegalStateException | NoSuchElementException refused) {
             if (names.stream().noneMatch(keys::erased)) {

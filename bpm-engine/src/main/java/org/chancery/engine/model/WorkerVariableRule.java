@@ -2,13 +2,13 @@ package org.chancery.engine.model;
 
 import static org.chancery.engine.model.Rule.finding;
 
-import org.w3c.dom.Element;
-import org.chancery.engine.Dispatch;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.chancery.engine.Dispatch;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.PublicFacts;
+import org.w3c.dom.Element;
 
 /**
  * What a worker outside, or another case, is given or may set stands in clear: neither who applied, nor a field that a

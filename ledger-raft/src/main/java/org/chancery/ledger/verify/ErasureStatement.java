@@ -42,7 +42,8 @@ record ErasureStatement(Map<?, ?> transition, String subject, String time, Map<S
         receipt.values().stream()
                 .filter(value -> value.transition() == transition)
                 .forEach(value -> value.opened()
-                        .ifPresent(opened -> shown.put(value.name(), opened.value().replace("\"", ""))));
+                        .ifPresent(
+                                opened -> shown.put(value.name(), opened.value().replace("\"", ""))));
         return shown;
     }
 

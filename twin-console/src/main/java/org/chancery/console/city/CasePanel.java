@@ -54,7 +54,9 @@ class CasePanel extends Panel {
                                         sight.t("city.case.service"),
                                         sight.words().service(one))
                                 .fact(sight.t("city.case.started"), sight.clock(one.started()))
-                                .fact(sight.t("city.case.stands"), new Div(new Div(sight.words().steps(one)), sight.due(one))))
+                                .fact(
+                                        sight.t("city.case.stands"),
+                                        new Div(new Div(sight.words().steps(one)), sight.due(one))))
                         .orElseGet(() ->
                                 hint(sight.t(sight.scene().isLive() ? "city.case.closed" : "city.case.not-then"))),
                 new Paragraph(effect.map(one -> Overview.said(sight, one)).orElse("")),

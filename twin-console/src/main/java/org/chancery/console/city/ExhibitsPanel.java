@@ -78,11 +78,13 @@ public class ExhibitsPanel extends Section {
                         last.fact(name(series.device()), said(series.readings().getLast())));
         evidence.faults().stream()
                 .limit(LISTED)
-                .forEach(fault -> last.fact(name(fault.device()), words.t("city.fault." + fault.kind(), fault.count())));
+                .forEach(
+                        fault -> last.fact(name(fault.device()), words.t("city.fault." + fault.kind(), fault.count())));
         Facts touched = new Facts();
         evidence.touched().forEach((type, ids) -> touched.fact(words.type(type), names(ids)));
         add(
-                hint(words.t("exhibits.frozen", words.code("alert.rule.", evidence.rule()), words.second(evidence.at()))),
+                hint(words.t(
+                        "exhibits.frozen", words.code("alert.rule.", evidence.rule()), words.second(evidence.at()))),
                 last,
                 folded(words.t("exhibits.touched"), touched));
     }

@@ -110,7 +110,8 @@ class Listing extends Section {
                     "",
                     () -> List.of(
                             keyed(Sight.to(asked.choosing(Part.ALERT, alert.id()), name), alert.id()),
-                            new Span(sight.priority(alert), new Text(" " + sight.state(alert) + " "), sight.call(alert)),
+                            new Span(
+                                    sight.priority(alert), new Text(" " + sight.state(alert) + " "), sight.call(alert)),
                             new Span(sight.clock(alert.raised()))));
         });
         Stream<Row> cases = sight.scene().cases().stream().map(open -> {

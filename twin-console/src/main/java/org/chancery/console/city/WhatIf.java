@@ -80,14 +80,15 @@ class WhatIf extends Div {
         result.removeAll();
         result.add(progress);
         String asked = corridor;
-        room.live().beside(
-                UI.getCurrent(),
-                () -> room.twin().forecasts(room.actor()).compare(asked, HORIZON),
-                this::done,
-                trouble -> {
-                    end("");
-                    result.add(room.notice(trouble));
-                });
+        room.live()
+                .beside(
+                        UI.getCurrent(),
+                        () -> room.twin().forecasts(room.actor()).compare(asked, HORIZON),
+                        this::done,
+                        trouble -> {
+                            end("");
+                            result.add(room.notice(trouble));
+                        });
     }
 
     private void end(String said) {

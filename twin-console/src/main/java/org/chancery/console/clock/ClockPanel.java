@@ -89,7 +89,9 @@ public class ClockPanel extends Section {
         standing.ifPresent(known ->
                 stepDue = stepDue.filter(due -> !due.equals(known.promised()) && !due.equals(known.statutory())));
         ClockWords words = with.words(getLocale());
-        Optional<String> sentence = number.isEmpty() ? Optional.empty() : why(words, standing.filter(known -> hours(known).isEmpty()));
+        Optional<String> sentence = number.isEmpty()
+                ? Optional.empty()
+                : why(words, standing.filter(known -> hours(known).isEmpty()));
         setVisible(standing.isPresent() || sentence.isPresent());
         why.setText(sentence.orElse(""));
         why.setVisible(sentence.isPresent());
@@ -113,7 +115,8 @@ public class ClockPanel extends Section {
         ClockWords words = with.words(getLocale());
         Optional<Instant> due = hours(standing);
         Instant now = with.clock().instant();
-        State state = due.map(by -> now.isAfter(by) ? State.LATE : State.ON_TIME).orElse(standing.state());
+        State state =
+                due.map(by -> now.isAfter(by) ? State.LATE : State.ON_TIME).orElse(standing.state());
         getElement().setAttribute("data-state", state.name());
         line.removeAll();
         if (due.isPresent()) {

@@ -53,8 +53,8 @@ public class DevicesView extends Screen implements BeforeEnterObserver {
             LiveChanges live) {
         super("devices.title");
         this.depot = Optional.ofNullable(twins.getIfAvailable())
-                .map(twin -> new Depot(
-                        SignedIn.actor(), engine.controlRoom(), twin, people, time, refusals, getLocale()));
+                .map(twin ->
+                        new Depot(SignedIn.actor(), engine.controlRoom(), twin, people, time, refusals, getLocale()));
         addClassNames("wide", "devices");
         if (depot.isPresent()) {
             live.every(LOOK_AGAIN, this, () -> depot.ifPresent(this::look));

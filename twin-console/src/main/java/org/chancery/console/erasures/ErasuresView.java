@@ -167,7 +167,8 @@ public class ErasuresView extends Screen implements BeforeEnterObserver {
     private Component about(Course erasure) {
         return switch (erasure) {
             case Erasures.Erasure one -> new Anchor("case/" + one.caseNumber(), one.caseNumber());
-            case Households.Erasure one -> link(t("households.at", one.device(), one.tenancy()), "device", one.device());
+            case Households.Erasure one ->
+                link(t("households.at", one.device(), one.tenancy()), "device", one.device());
         };
     }
 

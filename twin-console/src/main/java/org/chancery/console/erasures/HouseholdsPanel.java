@@ -38,7 +38,8 @@ class HouseholdsPanel extends Section {
     private final String device;
     private final Div request = new Div();
 
-    HouseholdsPanel(ControlRoom room, Twin twin, OfficeTime time, Refusals refusals, ErasureWords words, String device) {
+    HouseholdsPanel(
+            ControlRoom room, Twin twin, OfficeTime time, Refusals refusals, ErasureWords words, String device) {
         this.households = room.households();
         this.refusals = refusals;
         this.words = words;
@@ -51,7 +52,9 @@ class HouseholdsPanel extends Section {
             add(new Paragraph(getTranslation("households.no-dwelling"))); // a certificate would promise what is not so
         } else {
             request.getElement().setAttribute("tabindex", "-1");
-            add(new TenancyList(households, SignedIn.actor(), device, time, refusals, Optional.of(this::offer)), request);
+            add(
+                    new TenancyList(households, SignedIn.actor(), device, time, refusals, Optional.of(this::offer)),
+                    request);
             copies(room.dispatch().accesses(SignedIn.actor(), device, Cases.MOST), time);
         }
     }
@@ -73,7 +76,8 @@ class HouseholdsPanel extends Section {
 
     private Component offer(Tenancy tenancy) {
         if (tenancy.erasure().isPresent()) {
-            return ErasuresView.link(getTranslation("erasure.look"), "id", tenancy.erasure().get());
+            return ErasuresView.link(
+                    getTranslation("erasure.look"), "id", tenancy.erasure().get());
         }
         if (tenancy.erased()) {
             return new Span("–");

@@ -1,7 +1,5 @@
 package org.chancery.twin.journal;
 
-import java.util.function.Predicate;
-import org.chancery.twin.Reading;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -12,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Committed;
@@ -19,6 +18,7 @@ import org.chancery.ledger.Entry;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.twin.Event;
+import org.chancery.twin.Reading;
 import org.chancery.twin.journal.Batch.Written;
 
 /**

@@ -81,8 +81,8 @@ public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
      */
     public Optional<Opened> open(Reading of, byte[] key) {
         try {
-            byte[] plain = cipher(Cipher.DECRYPT_MODE, key, ciphertext)
-                    .doFinal(ciphertext, NONCE, ciphertext.length - NONCE);
+            byte[] plain =
+                    cipher(Cipher.DECRYPT_MODE, key, ciphertext).doFinal(ciphertext, NONCE, ciphertext.length - NONCE);
             Salt salt = new Salt(Arrays.copyOf(plain, Salt.LENGTH));
             Unpacker in = new Unpacker(Arrays.copyOfRange(plain, Salt.LENGTH, plain.length));
             Quality quality = QUALITIES.get(in.small());

@@ -1,6 +1,5 @@
 package org.chancery.twin.journal;
 
-import org.chancery.ledger.Hash;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
+import org.chancery.ledger.Hash;
 
 /** Reads what a {@link Packer} wrote; anything else ends in a {@link RuntimeException}. Not for several threads. */
 public final class Unpacker {

@@ -77,8 +77,7 @@ record Context(Map<String, String> terms, Object source) {
 
     static String unprefixed(String name, Map<String, String> terms) {
         int colon = name.indexOf(':');
-        String prefix =
-                colon < 0 || name.startsWith("//", colon + 1) ? null : defined(name.substring(0, colon), terms);
+        String prefix = colon < 0 || name.startsWith("//", colon + 1) ? null : defined(name.substring(0, colon), terms);
         return prefix != null && isPrefix(prefix) ? prefix + name.substring(colon + 1) : name;
     }
 

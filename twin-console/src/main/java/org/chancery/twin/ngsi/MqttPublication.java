@@ -68,8 +68,11 @@ final class MqttPublication {
             Mqtt5ClientBuilder five = builder.useMqttVersion5();
             login.map(Login::five).ifPresent(five::simpleAuth);
             Mqtt5AsyncClient client = five.buildAsync();
-            Mqtt5Publish packet =
-                    Mqtt5Publish.builder().topic(topic).qos(qos).payload(payload).build();
+            Mqtt5Publish packet = Mqtt5Publish.builder()
+                    .topic(topic)
+                    .qos(qos)
+                    .payload(payload)
+                    .build();
             once(
                     client.connect(),
                     () -> client.publish(packet).thenCompose(MqttPublication::accepted),
@@ -78,17 +81,18 @@ final class MqttPublication {
             Mqtt3ClientBuilder three = builder.useMqttVersion3();
             login.map(Login::three).ifPresent(three::simpleAuth);
             Mqtt3AsyncClient client = three.buildAsync();
-            Mqtt3Publish packet =
-                    Mqtt3Publish.builder().topic(topic).qos(qos).payload(payload).build();
+            Mqtt3Publish packet = Mqtt3Publish.builder()
+                    .topic(topic)
+                    .qos(qos)
+                    .payload(payload)
+                    .build();
             once(client.connect(), () -> client.publish(packet), client::disconnect);
         }
     }
 
     /** Version 5 tells a refusal in its result. */
     private static CompletableFuture<?> accepted(Mqtt5PublishResult result) {
-        return result.getError()
-                .map(CompletableFuture::failedFuture)
-                .orElse(CompletableFuture.completedFuture(result));
+        return result.getError().map(CompletableFuture::failedFuture).orElse(CompletableFuture.completedFuture(result));
     }
 
     private static void once(

@@ -29,9 +29,8 @@ final class Wiring {
     private static Optional<List<?>> of(Entity entity) {
         boolean wired = Vocabulary.TYPES.contains(entity.type()) && !UNWIRED.contains(entity.type());
         return wired || MARKS.stream().anyMatch(entity.attributes()::containsKey)
-                ? Optional.of(Vocabulary.WIRING.stream()
-                        .map(entity.attributes()::get)
-                        .toList())
+                ? Optional.of(
+                        Vocabulary.WIRING.stream().map(entity.attributes()::get).toList())
                 : Optional.empty();
     }
 }

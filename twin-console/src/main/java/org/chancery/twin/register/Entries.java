@@ -41,7 +41,9 @@ record Entries(Grant grant) {
     static Stream<Entity> unplaced(State city) {
         return Stream.of(Terms.COMPANY, Terms.LICENCE)
                 .flatMap(type -> city.ofType(type).stream())
-                .filter(it -> it.value(Terms.CREDIT_CODE).or(() -> it.value(Terms.REGISTER)).isPresent())
+                .filter(it -> it.value(Terms.CREDIT_CODE)
+                        .or(() -> it.value(Terms.REGISTER))
+                        .isPresent())
                 .filter(it -> Stream.of(Terms.LOCATION, Terms.IN_BUILDING, Terms.ON_PARCEL)
                         .noneMatch(it.attributes()::containsKey));
     }

@@ -1,6 +1,5 @@
 package org.chancery.twin.state;
 
-import org.chancery.twin.journal.Sealed;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +16,11 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.State;
 import org.chancery.twin.history.History.Placed;
 import org.chancery.twin.journal.Batch;
+import org.chancery.twin.journal.Sealed;
 
 /** @param whole for the twin's own parts; otherwise nothing is told that a personal device has said or was told */
-record NodeMirror(Replay replay, SideLedgers sides, Seals seals, boolean whole, Predicate<String> shelves) implements Mirror {
+record NodeMirror(Replay replay, SideLedgers sides, Seals seals, boolean whole, Predicate<String> shelves)
+        implements Mirror {
 
     /** What a node has still to read may say of any device that it is personal. */
     private boolean isWithheld(String id) {

@@ -1,6 +1,5 @@
 package org.chancery.twin.state;
 
-import org.chancery.engine.HouseholdKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import java.util.function.Predicate;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ControlRoom;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.HouseholdKeys;
 import org.chancery.ledger.Committed;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
@@ -64,7 +64,8 @@ public final class Replica implements Journal, AutoCloseable {
      *
      * @param founding has the side ledger added; run again and again as long as there is none
      */
-    public static Replica start(TwinConfig config, SideLedgers sides, HouseholdKeys keys, Runnable founding, Tuning tuning) {
+    public static Replica start(
+            TwinConfig config, SideLedgers sides, HouseholdKeys keys, Runnable founding, Tuning tuning) {
         Replica replica = new Replica(config, sides, keys, founding, tuning);
         Replay replay = replica.replay;
         replay.start();

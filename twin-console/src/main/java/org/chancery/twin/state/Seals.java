@@ -60,8 +60,7 @@ record Seals(HouseholdKeys keys) {
     /** Empty if it is not sealed, or if its key is gone. */
     Optional<Sealed.Opened> open(Reading reading) {
         return reading.value() instanceof Sealed value
-                ? keys.key(ControlRoom.TWIN, reading.device(), value.tenancy())
-                        .flatMap(key -> value.open(reading, key))
+                ? keys.key(ControlRoom.TWIN, reading.device(), value.tenancy()).flatMap(key -> value.open(reading, key))
                 : Optional.empty();
     }
 }

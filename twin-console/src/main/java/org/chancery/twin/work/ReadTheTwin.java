@@ -52,7 +52,8 @@ public record ReadTheTwin(Supplier<Mirror> current) implements Topic {
                     name,
                     reading != null && mirror.isPersonal(job.entity())
                             ? new Dispatch.Personal(told.map(ReadTheTwin::text).orElse(""))
-                            : told.or(() -> entity.flatMap(it -> described(it, name))).orElse(null));
+                            : told.or(() -> entity.flatMap(it -> described(it, name)))
+                                    .orElse(null));
         }
         return read;
     }

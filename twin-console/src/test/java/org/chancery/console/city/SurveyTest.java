@@ -98,7 +98,8 @@ class SurveyTest {
         List<Entity> meters = Stream.of("sound", "stuck", "silent")
                 .map(name -> device(Terms.METER, name))
                 .toList();
-        twin.describe(Stream.concat(Stream.of(district, station), meters.stream()).toList());
+        twin.describe(
+                Stream.concat(Stream.of(district, station), meters.stream()).toList());
         twin.append(
                 new Reading(station.id(), Terms.AQI, NOW, 230.0, 1, Quality.TRUSTED),
                 new Reading(meters.get(0).id(), Terms.POWER, NOW, 12.0, 1, Quality.TRUSTED),

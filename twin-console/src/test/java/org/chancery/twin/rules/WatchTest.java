@@ -238,8 +238,8 @@ class WatchTest {
                 .contains("REPLAY")
                 .doesNotContain("4711.25");
 
-        Lookout next =
-                new Lookout(Tables.NONE, twin.mirror().now()::entity, twin.config().zone(), CLOCK.instant());
+        Lookout next = new Lookout(
+                Tables.NONE, twin.mirror().now()::entity, twin.config().zone(), CLOCK.instant());
         assertThat(new Past(twin.mirror()).refill(next, CLOCK.instant()).toString())
                 .as("nor in the memory of a watch that begins anew")
                 .doesNotContain("4711.25");

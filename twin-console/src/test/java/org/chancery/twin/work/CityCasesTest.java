@@ -216,7 +216,9 @@ class CityCasesTest {
         assertThatThrownBy(() -> exhibits.of(INSPECTOR, number)).isInstanceOf(EngineException.NotFound.class);
 
         city.twin.append(new Event.Kept(Evidence.SHELF, frozen, Optional.of("{}")));
-        assertThat(exhibits.of(OPERATOR, number).getFirst().text()).as("altered").isEmpty();
+        assertThat(exhibits.of(OPERATOR, number).getFirst().text())
+                .as("altered")
+                .isEmpty();
         keep("{\"device\":\"urn:ngsi-ld:Meter:school\"}");
         assertThat(exhibits.of(OPERATOR, number).getFirst().text()).isPresent();
         city.twin.describe(List.of(Entity.of(Terms.METER, "school").having(Terms.PERSONAL, true)));

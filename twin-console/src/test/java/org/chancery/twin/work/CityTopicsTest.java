@@ -122,7 +122,8 @@ class CityTopicsTest {
                 .doesNotContainKey("place");
         Map<String, String> asked = Map.of("workerInputs", "subject", "workerResults", "energyQuality");
         Job read = new Job("job", Dispatch.READ, "first", "step", Map.of("subject", meter.id()), asked);
-        assertThat(new ReadTheTwin(city.twin::current).work(read)).isEqualTo(Map.of("energyQuality", new Dispatch.Personal("STUCK")));
+        assertThat(new ReadTheTwin(city.twin::current).work(read))
+                .isEqualTo(Map.of("energyQuality", new Dispatch.Personal("STUCK")));
     }
 
     @Test
