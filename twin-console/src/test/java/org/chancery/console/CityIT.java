@@ -46,27 +46,6 @@ class CityIT extends StagedRoom {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /** Drags the map by sixty pixels, and tells what was amiss. */
-    private static final String DRAG = """
-            async () => {
-              const { map } = document.querySelector('city-stage').city;
-              const canvas = map.getCanvas(), full = canvas.width, box = canvas.getBoundingClientRect();
-              const held = map.unproject([300, 300]);
-              const mouse = (type, x, buttons) => canvas.dispatchEvent(
-                  new MouseEvent(type, { bubbles: true, buttons, clientX: box.x + x, clientY: box.y + 300 }));
-              const frame = () => new Promise(requestAnimationFrame);
-              mouse('mousedown', 300, 1);
-              for (const x of [320, 340, 360]) {
-                mouse('mousemove', x, 1);
-                await frame();
-              }
-              const sketched = canvas.width, { x } = map.project(held);
-              mouse('mouseup', 360, 0);
-              for (const end = Date.now() + 30_000; canvas.width < full && Date.now() < end; ) await frame();
-              return sketched < full && Math.abs(x - 360) < 2 && canvas.width === full
-                  ? '' : `${full}, ${sketched} and ${canvas.width} pixels wide; at ${x}`;
-            }""";
-
     private static Page desk;
 
     @Test
@@ -227,14 +206,6 @@ class CityIT extends StagedRoom {
         filling.run();
         Patiently.until(
                 page, () -> page.locator("#city-confirm").press("Enter"), page.locator(".city-acts .notice-done"));
-    }
-
-    private static String ticket(Page page) {
-        return page.context().cookies().stream()
-                .filter(cookie -> cookie.name.endsWith("chancery-login"))
-                .findFirst()
-                .orElseThrow()
-                .value;
     }
 
     @Test

@@ -30,6 +30,27 @@ abstract class StagedRoom {
 
     static final Duration PATIENCE = Duration.ofMillis((long) Patiently.MILLIS);
 
+    /** Drags the map by sixty pixels, and tells what was amiss. */
+    static final String DRAG = """
+            async () => {
+              const { map } = document.querySelector('city-stage').city;
+              const canvas = map.getCanvas(), full = canvas.width, box = canvas.getBoundingClientRect();
+              const held = map.unproject([300, 300]);
+              const mouse = (type, x, buttons) => canvas.dispatchEvent(
+                  new MouseEvent(type, { bubbles: true, buttons, clientX: box.x + x, clientY: box.y + 300 }));
+              const frame = () => new Promise(requestAnimationFrame);
+              mouse('mousedown', 300, 1);
+              for (const x of [320, 340, 360]) {
+                mouse('mousemove', x, 1);
+                await frame();
+              }
+              const sketched = canvas.width, { x } = map.project(held);
+              mouse('mouseup', 360, 0);
+              for (const end = Date.now() + 30_000; canvas.width < full && Date.now() < end; ) await frame();
+              return sketched < full && Math.abs(x - 360) < 2 && canvas.width === full
+                  ? '' : `${full}, ${sketched} and ${canvas.width} pixels wide; at ${x}`;
+            }""";
+
     @TempDir
     static Path data;
 
@@ -111,5 +132,13 @@ abstract class StagedRoom {
                                 .findFirst(),
                         Optional::isPresent)
                 .orElseThrow();
+    }
+
+    static String ticket(Page page) {
+        return page.context().cookies().stream()
+                .filter(cookie -> cookie.name.endsWith("chancery-login"))
+                .findFirst()
+                .orElseThrow()
+                .value;
     }
 }

@@ -266,9 +266,11 @@ class ForgettingTest {
     }
 
     @Test
-    void onlyEntriesWithSomethingSealedAreBeyondOlderNodes() {
+    void onlyEntriesWithSomethingSealedOrLateAreBeyondOlderNodes() {
+        twin.append(reading(SCHOOL, 2, 2, Quality.LATE));
+        twin.append(reading(SCHOOL, 3, 3, Quality.CLOCK_SHIFTED));
         assertThat(twin.ledger().leaves())
                 .map(leaf -> bytes(leaf.publicPart()).replaceFirst(".*\"twin\":", ""))
-                .containsExactly("1}", "2}");
+                .containsExactly("1}", "2}", "2}", "1}");
     }
 }

@@ -19,6 +19,7 @@ import org.chancery.ledger.Measurement;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.Salt;
 import org.chancery.twin.Event;
+import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 
 /**
@@ -37,7 +38,6 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
     /** The newest. An entry bears the oldest that can hold it, so that older nodes read on as long as they can. */
     private static final int VERSION = 2;
 
-    private static final int NOTHING_SEALED = 1;
     private static final Pattern OF_THE_TWIN = Pattern.compile("\\{.*\"twin\":([0-9]{1,9})}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -109,12 +109,17 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
     }
 
     private byte[] publicPart() {
-        boolean sealed =
-                written.stream().anyMatch(one -> one.event() instanceof Reading it && it.value() instanceof Sealed);
+        int version =
+                written.stream().mapToInt(one -> version(one.event())).max().orElse(1);
         Head head = tree().head();
         return ("{\"at\":\"" + at + "\",\"events\":" + head.size() + ",\"root\":\""
-                        + head.root().base64() + "\",\"twin\":" + (sealed ? VERSION : NOTHING_SEALED) + "}")
+                        + head.root().base64() + "\",\"twin\":" + version + "}")
                 .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The first that knew it. An older node that was not told would take the entry for a false one, and pass it over. */
+    private static int version(Event event) {
+        return event instanceof Reading it && (it.value() instanceof Sealed || it.quality() == Quality.LATE) ? 2 : 1;
     }
 
     private BatchTree tree() {

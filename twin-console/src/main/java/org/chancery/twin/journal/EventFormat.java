@@ -12,7 +12,7 @@ import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 
 /**
- * Events as bytes. They stay in the ledger for ever: a kind may be added with a new version of {@link Batch}, none changed.
+ * Events as bytes. They stay in the ledger for ever: a kind, or a constant of an enum, may be added with a new version of {@link Batch}, none changed.
  * Enums are written by name, so that their order is free. What repeats is left to the compression.
  */
 public final class EventFormat {
