@@ -1,6 +1,8 @@
 package org.chancery.engine.gate;
 
 import java.time.Clock;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.joda.time.DateTimeUtils;
 import org.operaton.bpm.engine.impl.interceptor.Command;
 import org.operaton.bpm.engine.impl.interceptor.CommandInterceptor;
@@ -14,7 +16,8 @@ final class EngineClock extends CommandInterceptor {
     private static final ThreadLocal<Clock> SEPARATE = new ThreadLocal<>();
     private static final DateTimeUtils.MillisProvider TIME = EngineClock::millis;
 
-    private static volatile DateTimeUtils.MillisProvider shared = DateTimeUtils.SYSTEM_MILLIS_PROVIDER;
+    private static final AtomicReference<DateTimeUtils.MillisProvider> SHARED =
+            new AtomicReference<>(DateTimeUtils.SYSTEM_MILLIS_PROVIDER);
 
     private final Clock clock;
     private final boolean system;
@@ -23,7 +26,7 @@ final class EngineClock extends CommandInterceptor {
         this.clock = clock;
         this.system = clock.getClass() == Clock.systemUTC().getClass();
         if (system) { // it stands where an earlier engine has left it
-            share(DateTimeUtils.SYSTEM_MILLIS_PROVIDER);
+            share(() -> DateTimeUtils.SYSTEM_MILLIS_PROVIDER);
         }
     }
 
@@ -33,8 +36,10 @@ final class EngineClock extends CommandInterceptor {
             return separately(command);
         }
         if (!system) {
-            long now = clock.millis();
-            share(() -> now);
+            share(() -> {
+                long now = clock.millis();
+                return () -> now;
+            });
         }
         return next.execute(command);
     }
@@ -50,13 +55,17 @@ final class EngineClock extends CommandInterceptor {
         }
     }
 
-    private static void share(DateTimeUtils.MillisProvider time) {
-        shared = time;
+    /** Who was overtaken by another thread looks again, or that one's command would go on at an earlier time. */
+    private static void share(Supplier<DateTimeUtils.MillisProvider> time) {
+        DateTimeUtils.MillisProvider before;
+        do {
+            before = SHARED.get();
+        } while (!SHARED.compareAndSet(before, time.get()));
         DateTimeUtils.setCurrentMillisProvider(TIME);
     }
 
     private static long millis() {
         Clock separate = SEPARATE.get();
-        return separate == null ? shared.getMillis() : separate.millis();
+        return separate == null ? SHARED.get().getMillis() : separate.millis();
     }
 }
