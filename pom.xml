@@ -24,6 +24,7 @@
   </licenses>
 
   <modules>
+    <module>testkit</module>
     <module>ledger-raft</module>
     <module>rules</module>
     <module>bpm-engine</module>
@@ -168,6 +169,11 @@
         <groupId>com.deque.html.axe-core</groupId>
         <artifactId>playwright</artifactId>
         <version>${axe.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>testkit</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>

@@ -17,5 +17,10 @@
       <artifactId>operaton-engine-dmn</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -1,0 +1,118 @@
+package org.chancery.testkit;
+
+import static org.chancery.testkit.ToolLocator.existing;
+import static org.chancery.testkit.ToolLocator.hasPrograms;
+import static org.chancery.testkit.ToolLocator.program;
+import static org.chancery.testkit.ToolLocator.succeeds;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A program, library or privilege that some tests need in addition to the JDK. Tests declare it with {@link Requires}.
+ * Each tool is looked up once per JVM. Thread-safe.
+ */
+public enum Tool {
+
+    /** {@link #path} is the browser. The system property {@code chancery.chromium} names another one. */
+    CHROMIUM("Chromium", "apt-get install chromium-headless-shell fonts-noto-cjk", ToolLocator::chromium),
+
+    /** {@link #path} is the {@code go} command. Use {@link GoCommand} to run it. */
+    GO(
+            "Go with golang.org/x/mod",
+            "apt-get install golang-go golang-golang-x-mod-dev",
+            () -> program("go", "/usr/local/go/bin")
+                    .filter(go -> GoCommand.libraryRoot().isPresent())),
+
+    /** {@link #path} is the directory that holds {@code initdb} and {@code pg_ctl}. */
+    POSTGRESQL("PostgreSQL server", "apt-get install postgresql", ToolLocator::postgresql),
+
+    /** {@link #path} is the {@code node} command. The tests install their packages with npm. */
+    NODE("Node.js 20.18 or newer with npm", "see https://nodejs.org/en/download", ToolLocator::node),
+
+    SUMO("SUMO", "apt-get install --no-install-recommends sumo", ToolLocator::sumo),
+
+    /** {@link #path} is the broker. Its command-line clients are on {@code PATH}. */
+    MOSQUITTO(
+            "Mosquitto",
+            "apt-get install mosquitto mosquitto-clients",
+            () -> program("mosquitto", "/usr/sbin").filter(broker -> hasPrograms("mosquitto_pub", "mosquitto_sub"))),
+
+    /** {@link #path} is the PKCS#11 library. */
+    SOFTHSM(
+            "SoftHSM",
+            "apt-get install softhsm2",
+            () -> existing(
+                            "/usr/lib/softhsm/libsofthsm2.so",
+                            "/usr/lib64/pkcs11/libsofthsm2.so",
+                            "/opt/homebrew/lib/softhsm/libsofthsm2.so")
+                    .filter(library -> hasPrograms("softhsm2-util"))),
+
+    OPENSSL("OpenSSL", "apt-get install openssl", () -> program("openssl")),
+
+    SYSTEMD_ANALYZE("systemd-analyze", "apt-get install systemd", () -> program("systemd-analyze")),
+
+    /** {@link #path} is the font. PDFBox can embed only fonts with TrueType outlines. */
+    CHINESE_FONT(
+            "a Chinese TrueType font",
+            "apt-get install fonts-droid-fallback",
+            () -> existing(
+                    "/usr/share/fonts/truetype/droid/DroidSansFallbackFull.ttf",
+                    "/usr/share/fonts/google-droid-sans-fonts/DroidSansFallbackFull.ttf",
+                    "/System/Library/Fonts/Supplemental/Arial Unicode.ttf")),
+
+    /** {@link #path} is {@code /proc}. */
+    PROCFS("the /proc file system", "run the tests on Linux", () -> existing("/proc/locks")
+            .map(Path::getParent)),
+
+    /** Permission to mount file systems. */
+    MOUNT("permission to mount file systems", "run the tests as root on Linux", () -> program("mount")
+            .filter(mount -> succeeds("unshare", "--mount", "true"))),
+
+    /** Simulated hosts, each with its own network namespace, throttled disk and adjustable clock. */
+    TEST_HOSTS(
+            "network namespaces, loop devices and the cgroup v1 blkio controller",
+            "apt-get install iproute2 nftables vde-switch vde-wirefilter faketime e2fsprogs; run as root on Linux",
+            () -> program("ip")
+                    .filter(ip -> hasPrograms("nft", "vde_switch", "wirefilter", "faketime", "mkfs.ext4"))
+                    .filter(ip -> succeeds("unshare", "--net", "true") && succeeds("losetup", "-f"))
+                    .filter(ip -> Files.isWritable(Path.of("/sys/fs/cgroup/blkio/cgroup.procs"))));
+
+    private final String label;
+    private final String installation;
+    private final Supplier<Optional<Path>> locator;
+    private Optional<Path> location;
+
+    Tool(String label, String installation, Supplier<Optional<Path>> locator) {
+        this.label = label;
+        this.installation = installation;
+        this.locator = locator;
+    }
+
+    /** Whether this machine has the tool. */
+    public boolean isAvailable() {
+        return location().isPresent();
+    }
+
+    /**
+     * Where the tool is installed.
+     *
+     * @throws IllegalStateException if it is missing; the message says how to install it
+     */
+    public Path path() {
+        return location().orElseThrow(() -> new IllegalStateException(missingMessage()));
+    }
+
+    private synchronized Optional<Path> location() {
+        if (location == null) {
+            location = locator.get();
+        }
+        return location;
+    }
+
+    String missingMessage() {
+        return "Needs " + label + " (" + installation + ").";
+    }
+}
