@@ -74,6 +74,11 @@
     <test.forks>2</test.forks>
     <!-- Stretching the random passwords of throwaway key files took a quarter of the time of tests that start nodes. -->
     <test.keys>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.keys>
+    <!-- Which tests run, as a JUnit tag expression. This is the fast tier; the suite profiles below change it. -->
+    <test.tags>!(browser | accessibility | postgres | cluster | faults | interop | benchmark)</test.tags>
+    <!-- Which of bpm-engine's tests run a second time, on PostgreSQL. -->
+    <test.postgres.tags>database-fast &amp; ${test.tags}</test.postgres.tags>
+    <test.reports>${maven.multiModuleProjectDirectory}/target/test-reports/${project.artifactId}</test.reports>
     <test.access>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.access>
 
     <!-- Only twin-console is an application; elsewhere a repackage would leave an empty jar. -->
@@ -247,7 +252,11 @@
           <forkCount>${test.forks}</forkCount>
           <systemPropertyVariables>
             <chancery.fork>fork-${surefire.forkNumber}</chancery.fork>
+            <chancery.tools.declared>true</chancery.tools.declared>
           </systemPropertyVariables>
+          <groups>${test.tags}</groups>
+          <reportsDirectory>${test.reports}/integration</reportsDirectory>
+          <summaryFile>${test.reports}/integration/failsafe-summary.xml</summaryFile>
           <runOrder>alphabetical</runOrder>
         </configuration>
         <executions>
@@ -302,6 +311,12 @@
             <forkCount>${test.forks}</forkCount>
             <trimStackTrace>true</trimStackTrace>
             <argLine>${test.access} ${test.jvm}</argLine>
+            <systemPropertyVariables>
+              <!-- Tool.path() rejects a tool that the running test has not declared with @Requires. -->
+              <chancery.tools.declared>true</chancery.tools.declared>
+            </systemPropertyVariables>
+            <groups>${test.tags}</groups>
+            <reportsDirectory>${test.reports}/unit</reportsDirectory>
           </configuration>
         </plugin>
       </plugins>
@@ -309,6 +324,46 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- -Dsuite=NAME runs one slow suite. The next two profiles override this one. -->
+      <id>suite</id>
+      <activation>
+        <property>
+          <name>suite</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>${suite}</test.tags>
+        <test.postgres.tags>none() &amp; any()</test.postgres.tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Also repeats every database-dependent test on PostgreSQL. -->
+      <id>suite-postgres</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>postgres</value>
+        </property>
+      </activation>
+      <properties>
+        <test.postgres.tags>database</test.postgres.tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The fast tier and all slow suites, each test once. -->
+      <id>suite-all</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>all</value>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>!benchmark</test.tags>
+        <test.postgres.tags>database</test.postgres.tags>
+      </properties>
+    </profile>
     <profile>
       <!-- A JVM touches gigabytes for the first time, which is dear page by page, above all in a virtual machine. -->
       <id>linux</id>

@@ -112,7 +112,8 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>database</groups>
+              <groups>${test.postgres.tags}</groups>
+              <excludedGroups>h2-only</excludedGroups>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
               <reportNameSuffix>postgresql</reportNameSuffix>
               <!-- a process deletes its server's files as it ends; that takes long where they lie on a disk -->

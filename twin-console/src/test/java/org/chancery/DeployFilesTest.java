@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
@@ -59,13 +61,18 @@ class DeployFilesTest {
                 .allSatisfy(name -> assertThat(documented).contains(name.replaceFirst("_(bucket|count|sum)$", "")));
     }
 
-    /** systemd itself reads the unit, where it is installed; the program that it starts is none of its business here. */
     @Test
-    void systemdUnderstandsTheUnit(@TempDir Path folder) throws Exception {
+    void systemdUnitStartsTheProductionProfile() throws IOException {
         String unit = Files.readString(DEPLOY.resolve("chancery.service"));
         assertThat(unit).contains("SPRING_PROFILES_ACTIVE=prod", "chancery run --data");
-        Path systemd = Path.of("/usr/bin/systemd-analyze");
-        assumeTrue(Files.isExecutable(systemd), "NOT TESTED: chancery.service, since there is no " + systemd);
+    }
+
+    /** Checks the unit's syntax with systemd itself. The program that the unit starts need not exist. */
+    @Test
+    @Requires(Tool.SYSTEMD_ANALYZE)
+    void systemdUnderstandsTheUnit(@TempDir Path folder) throws Exception {
+        String unit = Files.readString(DEPLOY.resolve("chancery.service"));
+        Path systemd = Tool.SYSTEMD_ANALYZE.path();
         Path copy = Files.writeString(
                 folder.resolve("chancery.service"),
                 unit.replaceFirst("ExecStart=.*", "ExecStart=/bin/true").replace("User=chancery", "User=root"));

@@ -20,6 +20,8 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +29,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** The application and its commands with the settings for PostgreSQL, as an operator gives them. */
-@EnabledIf("org.chancery.engine.trial.PostgresServer#installedOrDemanded")
+@Requires(Tool.POSTGRESQL)
 class PostgresNodeIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.chancery.engine.h2.H2Folder;
 import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,10 +69,7 @@ class NodeAuditTest {
     }
 
     @Test
-    @DisabledIfSystemProperty(
-            named = "chancery.database",
-            matches = "postgresql",
-            disabledReason = "H2 keeps it in a file")
+    @Tag(EachDatabase.H2_ONLY) // H2 keeps it in a file
     void aDatabaseLeftByAKilledProcessIsAuditedAsItIs() throws Exception {
         Path left = Files.createDirectories(folder.resolve("left")).resolve("engine.mv.db");
         try (Engine engine = node.start()) {

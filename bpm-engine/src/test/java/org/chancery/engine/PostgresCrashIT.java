@@ -28,6 +28,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.chancery.engine.trial.PostgresServer;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +41,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A node whose PostgreSQL server dies with commits that it had confirmed and not written. The ledger has them all.
  */
-@EnabledIf("org.chancery.engine.trial.PostgresServer#installedOrDemanded")
+@Requires(Tool.POSTGRESQL)
 class PostgresCrashIT {
 
     private static PostgresServer server;

@@ -21,12 +21,15 @@ import org.chancery.engine.casework.LicenceParts;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole node on a real file system of its own, which somebody else fills. Root alone may mount one. */
+@Requires(Tool.MOUNT)
 class SmallDiskIT {
 
     private static final long MEGABYTE = 1 << 20;
@@ -43,7 +46,7 @@ class SmallDiskIT {
     @BeforeEach
     void mount() throws Exception {
         mounted = run("mount", "-t", "tmpfs", "-o", "size=192m,mode=700", "tmpfs", disk.toString());
-        assumeTrue(mounted, "NOT TESTED: a small file system could not be mounted; run this as root");
+        assertThat(mounted).as("mount a small file system").isTrue();
     }
 
     @AfterEach

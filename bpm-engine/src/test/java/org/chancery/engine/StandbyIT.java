@@ -34,10 +34,13 @@ import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Members;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.Sealing;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Three nodes, each with an engine and a database of its own: people work at any of them, one executes. */
+@Requires(Tool.POSTGRESQL)
 class StandbyIT extends OnThreeNodes {
 
     private static final long FLOOR = 1_000;
@@ -64,9 +67,9 @@ class StandbyIT extends OnThreeNodes {
         nodes.put(node, new Node(quorum, engine));
     }
 
-    /** One keeps its rows in PostgreSQL, where there is a server: what the nodes hold is equal all the same. */
+    /** One node uses PostgreSQL and the others use H2. Their state must be equal all the same. */
     private EngineConfig.Database database(int node) {
-        return node == 3 && PostgresServer.installedOrDemanded()
+        return node == 3
                 ? TrialDatabase.onServer(folder(node))
                 : new EngineConfig.Database.H2(folder(node).resolve("engine/h2"));
     }
@@ -283,7 +286,6 @@ class StandbyIT extends OnThreeNodes {
 
     /** The database of the leading node dies; whoever works at another node notices no more than a wait. */
     @Test
-    @EnabledIf("org.chancery.engine.trial.PostgresServer#installedOrDemanded")
     void aLeaderWithoutItsDatabaseGivesTheLead() throws Exception {
         for (int node = 1; node <= 2; node++) {
             members(node).mayLead(false);

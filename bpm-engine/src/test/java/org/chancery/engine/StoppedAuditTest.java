@@ -27,6 +27,7 @@ import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,10 +119,7 @@ class StoppedAuditTest {
     }
 
     @Test
-    @DisabledIfSystemProperty(
-            named = "chancery.database",
-            matches = "postgresql",
-            disabledReason = "PostgresIT has its statement")
+    @Tag(EachDatabase.H2_ONLY) // PostgresIT has its statement
     void aTableThatCannotBeReadHidesNothing() throws Exception {
         edit(
                 "alter table ACT_RU_TASK alter column CREATE_TIME_ varchar(64)",
@@ -178,10 +176,7 @@ class StoppedAuditTest {
     }
 
     @Test
-    @DisabledIfSystemProperty(
-            named = "chancery.database",
-            matches = "postgresql",
-            disabledReason = "H2 keeps it in a file")
+    @Tag(EachDatabase.H2_ONLY) // H2 keeps it in a file
     void cutOffItIsUnreadableAndStaysAsItIs() throws Exception {
         Path file = folder.resolve("engine.mv.db");
         try (RandomAccessFile cut = new RandomAccessFile(file.toFile(), "rw")) {
@@ -206,10 +201,7 @@ class StoppedAuditTest {
     }
 
     @Test
-    @DisabledIfSystemProperty(
-            named = "chancery.database",
-            matches = "postgresql",
-            disabledReason = "H2 keeps it in a file")
+    @Tag(EachDatabase.H2_ONLY) // H2 keeps it in a file
     void filesThatAnotherProcessHoldsAreSaidToBeInUse() throws Exception {
         try (FileChannel held = FileChannel.open(folder.resolve("engine.mv.db"), StandardOpenOption.WRITE);
                 FileLock lock = held.lock()) {

@@ -29,6 +29,9 @@ import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.Trust;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.GoCommand;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +105,7 @@ class LogKeysIT {
     }
 
     @Test
+    @Requires(Tool.GO)
     void aRotationKeepsTheLogAndItsReceipts() throws IOException, InterruptedException, MalformedTextException {
         copy(rotated, data);
         LogKeys.Change change = rotation;
@@ -400,11 +404,7 @@ class LogKeysIT {
     }
 
     private static String go(Path note, String key) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder("go", "run", GO.toString(), note.toString(), key);
-        builder.environment().put("GO111MODULE", "off");
-        builder.environment().put("GOFLAGS", "");
-        builder.environment().put("GOPATH", "/usr/share/gocode");
-        Process process = builder.redirectErrorStream(true).start();
+        Process process = GoCommand.of("run", GO.toString(), note.toString(), key).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
         return output;

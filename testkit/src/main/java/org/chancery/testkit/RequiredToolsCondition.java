@@ -11,11 +11,16 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /** Implements {@link Requires}: skips a test whose tools are missing, or fails it in CI. */
 public final class RequiredToolsCondition implements ExecutionCondition {
 
+    private static final ExtensionContext.Namespace NAMESPACE =
+            ExtensionContext.Namespace.create(RequiredToolsCondition.class);
+
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        return evaluate(AnnotationSupport.findAnnotation(context.getElement(), Requires.class)
-                .map(Requires::value)
-                .orElse(new Tool[0]));
+        return evaluate(
+                context,
+                AnnotationSupport.findAnnotation(context.getElement(), Requires.class)
+                        .map(Requires::value)
+                        .orElse(new Tool[0]));
     }
 
     /**
@@ -23,7 +28,9 @@ public final class RequiredToolsCondition implements ExecutionCondition {
      *
      * @throws IllegalStateException in CI, if a tool is missing
      */
-    public static ConditionEvaluationResult evaluate(Tool... required) {
+    public static ConditionEvaluationResult evaluate(ExtensionContext context, Tool... required) {
+        // JUnit closes the declarations when the class or method has finished.
+        Stream.of(required).forEach(tool -> context.getStore(NAMESPACE).put(new Object(), tool.declare()));
         List<Tool> missing =
                 Stream.of(required).filter(tool -> !tool.isAvailable()).toList();
         return decide(missing, Boolean.parseBoolean(System.getenv("CHANCERY_CI")));

@@ -8,6 +8,7 @@ import static org.chancery.testkit.ToolLocator.succeeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -80,6 +81,10 @@ public enum Tool {
                     .filter(ip -> succeeds("unshare", "--net", "true") && succeeds("losetup", "-f"))
                     .filter(ip -> Files.isWritable(Path.of("/sys/fs/cgroup/blkio/cgroup.procs"))));
 
+    /** Set by the build for test JVMs. Benchmarks use tools without declaring them. */
+    private static final String DECLARATION_REQUIRED = "chancery.tools.declared";
+
+    private final AtomicInteger declarations = new AtomicInteger();
     private final String label;
     private final String installation;
     private final Supplier<Optional<Path>> locator;
@@ -99,10 +104,20 @@ public enum Tool {
     /**
      * Where the tool is installed.
      *
-     * @throws IllegalStateException if it is missing; the message says how to install it
+     * @throws IllegalStateException if it is missing, or if the running test has not declared it with {@link Requires}
+     *     and so would fail on a machine without it
      */
     public Path path() {
+        if (Boolean.getBoolean(DECLARATION_REQUIRED) && declarations.get() == 0) {
+            throw new IllegalStateException("This test uses " + label + ". Add @Requires(Tool." + this + ") to it.");
+        }
         return location().orElseThrow(() -> new IllegalStateException(missingMessage()));
+    }
+
+    /** Allows {@link #path} until the result is closed. */
+    AutoCloseable declare() {
+        declarations.incrementAndGet();
+        return declarations::decrementAndGet;
     }
 
     private synchronized Optional<Path> location() {

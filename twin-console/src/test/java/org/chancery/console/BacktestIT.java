@@ -17,10 +17,13 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Drafts;
 import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A draft against past cases, and a decision that is run again, in the browser. */
+@Requires(Tool.CHROMIUM)
 class BacktestIT {
 
     private static final int REFUSED = 21;

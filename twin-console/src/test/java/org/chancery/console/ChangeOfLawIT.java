@@ -19,6 +19,8 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks.Task;
 import org.chancery.engine.trial.Insistence;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
@@ -27,6 +29,7 @@ import org.springframework.context.annotation.Bean;
  * An analyst changes the law of P01 in the browser, and a colleague puts it in force for next Monday. The past has eight
  * cases, or as many as {@code -Dchancery.past=1000} says.
  */
+@Requires(Tool.CHROMIUM)
 class ChangeOfLawIT {
 
     private static final int PAST = Integer.getInteger("chancery.past", 8);

@@ -17,10 +17,13 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Workbench;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a draft of P01 changes: in words, side by side, and for somebody who is sent the link. */
+@Requires(Tool.CHROMIUM)
 class ChangesIT {
 
     private static final String IN_STEP = """

@@ -14,10 +14,13 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Drafts;
 import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An analyst sees what is wrong with a draft of P01, and is led to the place. */
+@Requires(Tool.CHROMIUM)
 class ChecksIT {
 
     private final Gallery gallery = new Gallery(Path.of("target", "screens"));

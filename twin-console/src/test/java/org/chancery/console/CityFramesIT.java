@@ -4,24 +4,26 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Page;
 import java.util.List;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** With {@code -Dchancery.sensors=10000} it prints the map's first paint and frames a second. */
-@EnabledIfSystemProperty(named = CityFramesIT.SENSORS, matches = "\\d+")
+/** Prints the map's first paint and frame rate: {@code ./chancery bench frames}. */
+@Tag(Suite.BENCHMARK)
 class CityFramesIT extends StagedRoom {
 
-    static final String SENSORS = "chancery.sensors";
+    private static final int SENSORS = Integer.getInteger("chancery.sensors", 10_000);
 
     @Test
     void firstPaintAndFramesWhilePanning() {
-        city.grow(Integer.getInteger(SENSORS));
+        city.grow(SENSORS);
         Page page = person("auditor", "en");
         for (String query : List.of("layer=traffic", "layer=energy")) {
             city.report(0, 1);
             page.navigate("city?" + query);
             assertThat(page.locator("city-stage")).hasAttribute("data-state", "drawn");
-            System.out.printf("city, %s sensors, %s: %s%n", System.getProperty(SENSORS), query, page.evaluate("""
+            System.out.printf("city, %s sensors, %s: %s%n", SENSORS, query, page.evaluate("""
                     async () => {
                       const at = (name) => Math.round(performance.getEntriesByName(name)[0].startTime);
                       const { map } = document.querySelector('city-stage').city;

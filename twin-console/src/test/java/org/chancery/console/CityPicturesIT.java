@@ -20,8 +20,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With {@code -Dchancery.pictures=all} it leaves pictures of the operations room in {@code target/screens}. */
-@EnabledIfSystemProperty(named = "chancery.pictures", matches = "all")
+/** Opens each panel of the operations room in both languages, and saves screenshots in {@code target/screens}. */
 @TestMethodOrder(MethodOrderer.MethodName.class)
 class CityPicturesIT extends StagedRoom {
 

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 import org.chancery.CommandRun;
 import org.chancery.JoinCommand;
 import org.chancery.NodesCommand;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -35,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** {@code ./chancery cluster 3}: the leader dies under people's hands, and a node comes and goes by order of two. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Requires({Tool.CHROMIUM, Tool.PROCFS})
 class ClusterIT {
 
     private static final Path PICTURES = Path.of("target", "screens");

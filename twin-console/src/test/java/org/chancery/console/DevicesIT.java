@@ -25,6 +25,8 @@ import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
 import org.chancery.ledger.verify.VerifyCommand;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
 import org.chancery.twin.Quality;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The screen of devices, before a real engine, journal and broker. */
+@Requires(Tool.CHROMIUM)
 class DevicesIT {
 
     private static final String LAMP = Terms.id(Terms.LAMP, "17");

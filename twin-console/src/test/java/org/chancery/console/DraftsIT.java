@@ -17,10 +17,13 @@ import org.chancery.engine.Drafts;
 import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A draft's life outside the editors: begun, imported into, named, restored, exported, taken over and discarded. */
+@Requires(Tool.CHROMIUM)
 class DraftsIT {
 
     private final Gallery gallery = new Gallery(Path.of("target", "screens"));

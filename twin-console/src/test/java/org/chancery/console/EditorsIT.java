@@ -17,6 +17,8 @@ import org.chancery.engine.Drafts;
 import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -24,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
 /** An analyst changes a threshold, a form and a text of P01; a colleague looks on. */
+@Requires(Tool.CHROMIUM)
 class EditorsIT {
 
     private static final String TABLE = "est-invoice-quota.dmn";

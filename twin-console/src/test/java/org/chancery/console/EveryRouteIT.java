@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Every route in a busy office, in both languages, before the {@link Gallery} and the {@link CodeSniffer}; with {@code
  * -Dchancery.routes=city,devices} only those.
  */
+@Requires({Tool.CHROMIUM, Tool.NODE})
 class EveryRouteIT {
 
     private static final String NOBODY = "";

@@ -21,6 +21,8 @@ import java.util.regex.Pattern;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
 
 /** The figures, and the frame that all screens hang in: its keys and its large type. */
+@Requires(Tool.CHROMIUM)
 class FiguresIT {
 
     @TempDir

@@ -22,6 +22,8 @@ import org.chancery.engine.Shards;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.trial.Insistence;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,6 +38,7 @@ import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /** A morning at the registry's inbox; pictures are left in target/screens. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Requires(Tool.CHROMIUM)
 class InboxBrowserIT {
 
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));

@@ -22,6 +22,8 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bottlenecks, variants, event logs and the documentation of P01. The logs are left in {@code target/logs}. */
+@Requires({Tool.CHROMIUM, Tool.CHINESE_FONT})
 class InsightIT {
 
     private static final List<String> BRANCHES = List.of("seal", "tax", "hrss", "nhsa", "hpf", "bank");

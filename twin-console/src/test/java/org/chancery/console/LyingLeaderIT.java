@@ -34,6 +34,8 @@ import org.chancery.ledger.WitnessProcess;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.CertificateVerifier;
 import org.chancery.ledger.verify.SealPolicy;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,6 +48,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A running node whose leader commits what is unlawful: each witness says exactly what, the case's page shows it, and
  * the case is not sealed before two persons have recorded it. Pictures are left in target/screens.
  */
+@Requires(Tool.CHROMIUM)
 class LyingLeaderIT {
 
     private static final Path PICTURES = Path.of("target", "screens");

@@ -26,6 +26,8 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +37,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.annotation.Bean;
 
 /** The screen that edits a draft's files, with a process in it. It prints how long the modeler takes. */
+@Requires(Tool.CHROMIUM)
 class ModelerIT {
 
     @TempDir

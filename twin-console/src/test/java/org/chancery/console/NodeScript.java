@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.chancery.testkit.Tool;
 
 /**
- * A script of {@code src/test/node}, run by the machine's Node with the packages that the lock file there fixes. Without
- * Node 20.18 or newer and the npm registry the test is skipped, except under {@code CHANCERY_CI}.
+ * A script of {@code src/test/node}, run by the machine's Node with the packages that the lock file there fixes. Tests that
+ * use it declare {@link Tool#NODE}.
  */
 public final class NodeScript implements AutoCloseable {
 
@@ -25,9 +26,6 @@ public final class NodeScript implements AutoCloseable {
     private static final Path FOLDER = Path.of("target", "node", System.getProperty("chancery.fork", "alone"))
             .toAbsolutePath();
 
-    private static final String NEW_ENOUGH =
-            "const [a, b] = process.versions.node.split('.'); process.exit(a > 20 || (a == 20 && b >= 18) ? 0 : 1)";
-
     private final Path said;
     private final Process process;
 
@@ -36,7 +34,7 @@ public final class NodeScript implements AutoCloseable {
         said = FOLDER.resolve(script + ".log");
         process = start(
                 said,
-                Stream.concat(Stream.of("node", script), Stream.of(arguments)).toList());
+                Stream.concat(Stream.of(Tool.NODE.path().toString(), script), Stream.of(arguments)).toList());
     }
 
     /** The text of a script that one of the packages brings, for a browser to run. */
@@ -46,14 +44,6 @@ public final class NodeScript implements AutoCloseable {
     }
 
     private static void install() throws IOException, InterruptedException {
-        boolean there = installed();
-        if (!there && System.getenv("CHANCERY_CI") != null) {
-            throw new AssertionError("no Node 20.18 or newer, or npm ci failed: see " + FOLDER.resolve("setup.log"));
-        }
-        assumeTrue(there, "no Node 20.18 or newer, or no npm registry");
-    }
-
-    private static boolean installed() throws IOException, InterruptedException {
         Files.createDirectories(FOLDER);
         try (Stream<Path> files = Files.list(SOURCES)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -62,26 +52,16 @@ public final class NodeScript implements AutoCloseable {
         }
         Path lock = FOLDER.resolve("package-lock.json");
         Path done = FOLDER.resolve("node_modules").resolve("installed.json");
-        if (!succeeds("node", "-e", NEW_ENOUGH)) {
-            return false;
-        }
         if (!Files.exists(done) || Files.mismatch(lock, done) >= 0) {
-            if (!succeeds("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline")) {
-                return false;
+            Path log = FOLDER.resolve("setup.log");
+            Process npm = start(
+                    log, List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline"));
+            boolean ended = npm.waitFor(5, TimeUnit.MINUTES);
+            npm.destroyForcibly();
+            if (!ended || npm.exitValue() != 0) {
+                throw new AssertionError("npm ci failed: " + Files.readString(log));
             }
-            Files.copy(lock, done);
-        }
-        return true;
-    }
-
-    private static boolean succeeds(String... command) throws InterruptedException {
-        try {
-            Process run = start(FOLDER.resolve("setup.log"), List.of(command));
-            boolean ended = run.waitFor(5, TimeUnit.MINUTES);
-            run.destroyForcibly();
-            return ended && run.exitValue() == 0;
-        } catch (IOException noSuchProgram) {
-            return false;
+            Files.copy(lock, done, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 

@@ -33,8 +33,7 @@ final class Office implements AutoCloseable {
     static final String PASSWORD = "chancery-demo";
 
     private final Optional<ConfigurableApplicationContext> application;
-    private final Playwright playwright;
-    private final Browser browser;
+    private final Chromium browser = new Chromium();
     private final String address;
 
     /** What the pages wrote to the browser's console as errors, and requests that left this machine. */
@@ -64,10 +63,6 @@ final class Office implements AutoCloseable {
     private Office(Optional<ConfigurableApplicationContext> application, int port) {
         this.application = application;
         address = "http://localhost:" + port + "/";
-        PlaywrightAssertions.setDefaultAssertionTimeout(Patiently.MILLIS);
-        playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        browser = Chromium.launch(playwright);
     }
 
     /** @param parts whose beans stand in for the application's of the same names */
@@ -174,7 +169,7 @@ final class Office implements AutoCloseable {
 
     /** Everybody closes the browser; open pages would go on listening. */
     void leave() {
-        List.copyOf(browser.contexts()).forEach(BrowserContext::close);
+        browser.close();
     }
 
     /** A person signed in, in Chinese on a desk's screen. */
@@ -199,7 +194,7 @@ final class Office implements AutoCloseable {
 
     @Override
     public void close() {
-        playwright.close();
+        browser.close();
         application.ifPresent(ConfigurableApplicationContext::close);
     }
 }

@@ -25,12 +25,15 @@ import org.chancery.engine.Seals;
 import org.chancery.ledger.Sealing;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.ledger.witness.Witness;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./chancery witness} beside a running node with cases: it has nothing but what the node serves to anybody. */
+@Requires(Tool.CHROMIUM)
 class OutsideWitnessIT {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();

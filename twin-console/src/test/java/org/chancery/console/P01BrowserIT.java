@@ -17,6 +17,8 @@ import org.chancery.ledger.Quorum;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The bank rejects; what the other five decided stands, and the bank makes it good.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Requires(Tool.CHROMIUM)
 class P01BrowserIT {
 
     private static final String COMPANY = "乌鲁木齐云杉软件有限公司";

@@ -18,6 +18,8 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.trial.Insistence;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A task beside its case: draft, documents and comments by keyboard, and what the applicant sees of them. */
+@Requires(Tool.CHROMIUM)
 class PapersIT {
 
     private static final String NOTE = "住所证明与申请不符";

@@ -20,6 +20,8 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Scenarios;
 import org.chancery.engine.Scenarios.Part;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An analyst runs, writes and records the scenarios of a draft of P01. */
+@Requires(Tool.CHROMIUM)
 class ScenariosIT {
 
     @TempDir

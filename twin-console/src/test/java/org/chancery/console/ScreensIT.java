@@ -27,6 +27,8 @@ import org.chancery.engine.h2.H2Folder;
 import org.chancery.ledger.CasePage;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.Receipt;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every screen in both languages, light and dark, on a desk and on a phone; pictures are left in target/screens. */
+@Requires(Tool.CHROMIUM)
 class ScreensIT {
 
     private static final Path PICTURES = Path.of("target", "screens");

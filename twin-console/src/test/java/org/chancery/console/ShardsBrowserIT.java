@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import org.chancery.CommandRun;
 import org.chancery.engine.Shards;
 import org.chancery.engine.trial.Insistence;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An administrator adds a shard while the office works; people and programs then use it as they do the main one. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Requires(Tool.CHROMIUM)
 class ShardsBrowserIT {
 
     private static final Gallery GALLERY = new Gallery(Path.of("target", "screens"));

@@ -19,6 +19,8 @@ import org.chancery.engine.Alerts.Alert;
 import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Dispatch;
 import org.chancery.engine.Dispatch.CityCase;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An office over a {@link StagedCity} whose corridor has just jammed; one for each class of tests. */
+@Requires(Tool.CHROMIUM)
 abstract class StagedRoom {
 
     static final Duration PATIENCE = Duration.ofMillis((long) Patiently.MILLIS);

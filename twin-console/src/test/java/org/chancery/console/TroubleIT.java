@@ -12,6 +12,8 @@ import org.chancery.console.access.Account;
 import org.chancery.console.access.Accounts;
 import org.chancery.engine.Actor.Role;
 import org.chancery.ledger.Quorum;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What people are told when something goes wrong: what happened, what became of their work, what to do next. */
+@Requires(Tool.CHROMIUM)
 class TroubleIT {
 
     private static final String COMPANY = "乌鲁木齐胡杨软件有限公司";

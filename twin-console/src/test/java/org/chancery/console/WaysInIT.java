@@ -36,6 +36,8 @@ import org.chancery.engine.Logins.Entry;
 import org.chancery.engine.Logins.Outcome;
 import org.chancery.engine.Logins.Seen;
 import org.chancery.engine.Logins.Way;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,6 +47,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** A real identity provider, passkeys in Chromium's virtual authenticator, the limits of sessions, and the audit of all. */
+@Requires({Tool.CHROMIUM, Tool.NODE})
 class WaysInIT {
 
     private static final String SETTING = "--chancery.login.provider.";

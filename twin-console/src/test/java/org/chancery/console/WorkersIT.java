@@ -29,6 +29,8 @@ import org.chancery.console.access.Accounts;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Logins;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -140,6 +142,7 @@ class WorkersIT {
     }
 
     @Test
+    @Requires(Tool.NODE)
     void theClientForJavaScript() throws Exception {
         try (NodeScript worker = new NodeScript("worker.js", rest, "payer", Office.PASSWORD, "it-script")) {
             bothCasesEnd("script");

@@ -57,13 +57,9 @@ final class CityCluster implements AutoCloseable {
                 .toList();
         Cluster.found(ORIGIN, seats, Signing.PLAIN);
         List<Runnable> starts = seats.stream()
-                .map(seat -> starting(seat.data(), database(seat.data().resolve("engine")), clock))
+                .map(seat -> starting(seat.data(), TrialDatabase.empty(), clock))
                 .toList();
         together(starts.stream());
-    }
-
-    private static EngineConfig.Database database(Path folder) {
-        return PostgresServer.installedOrDemanded() ? TrialDatabase.empty() : new EngineConfig.Database.H2(folder);
     }
 
     private Runnable starting(Path data, EngineConfig.Database database, Clock clock) {

@@ -28,6 +28,8 @@ import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.trial.Insistence;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.chancery.twin.CityCluster.Node;
 import org.chancery.twin.Order.Stage;
 import org.chancery.twin.Uplink.Report;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The leader dies while a jam's alert stands and its case waits for its orders. A busy machine may hold further elections
  * at any point; they change nothing of what is said here.
  */
+@Requires(Tool.POSTGRESQL)
 class CityFailoverIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -17,6 +17,8 @@ import org.chancery.engine.Alerts.Alert;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.engine.Dispatch.Effect;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.chancery.twin.SimulatedCity.Setup;
 import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.SimulatedCity.Way;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * From a detector on SUMO to the effect on the ledger, with the shipped tables and models and nobody's help. {@code
  * ./chancery bench city} does the same for more seeds, on three voters and without stopping the town for the office.
  */
+@Requires(Tool.SUMO)
 class ClosedLoopIT {
 
     private static final Setup CONGESTED = new Setup(1, 300, true, false);
@@ -37,12 +40,6 @@ class ClosedLoopIT {
 
     @TempDir
     private Path folder;
-
-    @BeforeAll
-    static void needsSumo() {
-        assumeTrue(
-                Sumo.installed().isPresent() || "true".equals(System.getenv("CHANCERY_CI")), "SUMO is not installed");
-    }
 
     @Test
     void aJamOpensACaseWhoseOrdersRelieveItAndWhoseEffectIsPublished() {

@@ -38,6 +38,7 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
@@ -95,10 +96,7 @@ class CasesTest {
     }
 
     @Test
-    @DisabledIfSystemProperty(
-            named = "chancery.database",
-            matches = "postgresql",
-            disabledReason = "it reads what H2 writes as a script")
+    @Tag(EachDatabase.H2_ONLY) // it reads what H2 writes as a script
     void personalDataStandInNoRowInClear() throws Exception {
         String number = bench.file("clear");
         bench.tasks().complete(AMR_LI, bench.task(AMR_LI, number), Map.of("verdict", "supplement", "reason", "绝密理由"));

@@ -26,6 +26,7 @@ import org.chancery.engine.trial.PostgresServer;
 import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @EachDatabase
@@ -96,8 +97,8 @@ class RegisterTablesTest {
 
     /** H2 ends such a wait; PostgreSQL does not. */
     @Test
+    @Tag(EachDatabase.H2_ONLY)
     void whoWaitedTooLongForACounterMayTryAgain() throws SQLException {
-        assumeFalse(TrialDatabase.POSTGRES);
         try (Connection second = open();
                 Statement setting = second.createStatement()) {
             setting.execute("set LOCK_TIMEOUT 1");

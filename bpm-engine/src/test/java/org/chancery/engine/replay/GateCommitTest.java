@@ -25,12 +25,14 @@ import org.chancery.engine.RecordId;
 import org.chancery.engine.gate.GateRefused;
 import org.chancery.engine.trial.InMemoryLedger.Fault;
 import org.chancery.ledger.Entry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.operaton.bpm.engine.task.Task;
 
 /** The gate's promises for a commit: I1, and refusals that leave nothing behind. */
 @EachDatabase
+@Tag(EachDatabase.BOTH_IN_FAST_TIER)
 class GateCommitTest extends OneNode {
 
     @Test
@@ -257,10 +259,7 @@ class GateCommitTest extends OneNode {
 
     /** The database takes the blank before a number, the record's image does not: the row is changed by then. */
     @Test
-    @DisabledIfSystemProperty(
-            named = "chancery.database",
-            matches = "postgresql",
-            disabledReason = "PostgreSQL takes no text for a number")
+    @Tag(EachDatabase.H2_ONLY) // PostgreSQL takes no text for a number
     void whatFailsAfterItsStatementRanIsNotCommitted() throws Exception {
         try (Connection connection = node.gated.getConnection()) {
             connection.setAutoCommit(false);

@@ -14,11 +14,13 @@ import org.chancery.engine.replay.PostgresDemands.Server;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.PostgresServer;
 import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** A PostgreSQL database that cannot serve a node is refused in words that say why and what to do. */
-@EnabledIf("org.chancery.engine.trial.PostgresServer#installedOrDemanded")
+@Requires(Tool.POSTGRESQL)
 class PostgresDemandsIT {
 
     private static void on(Postgres database, String... statements) throws SQLException {

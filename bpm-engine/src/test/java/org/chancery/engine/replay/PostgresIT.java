@@ -21,13 +21,15 @@ import org.chancery.engine.image.Schema;
 import org.chancery.engine.image.Table;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.PostgresServer;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.operaton.bpm.engine.runtime.Job;
 import org.operaton.bpm.engine.task.Task;
 
 /** The same capture and replay on PostgreSQL: genesis, a process, a second database, the audit. */
-@EnabledIf("org.chancery.engine.trial.PostgresServer#installedOrDemanded")
+@Requires(Tool.POSTGRESQL)
 class PostgresIT {
 
     private static HikariDataSource open(PostgresServer server, String database) throws Exception {

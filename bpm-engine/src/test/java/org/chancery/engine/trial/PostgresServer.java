@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.testkit.Tool;
 
 /**
  * A PostgreSQL server of its own, with the distribution's settings but for the address: fsync and synchronous_commit are
@@ -31,7 +32,6 @@ public final class PostgresServer implements AutoCloseable {
     /** Owns every database; needs no password. */
     public static final String USER = "chancery";
 
-    private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
     private static final Path ON_DISK = Path.of(System.getProperty("java.io.tmpdir"));
     private static final Path IN_MEMORY = Path.of("/dev/shm");
 
@@ -60,7 +60,8 @@ public final class PostgresServer implements AutoCloseable {
      * Starts the newest version that is installed.
      *
      * @param settings as {@code name=value}, beside the distribution's
-     * @throws IOException if there is none, or it does not start; says why
+     * @throws IllegalStateException if none is installed
+     * @throws IOException if it does not start; says why
      */
     public PostgresServer(String... settings) throws IOException, InterruptedException {
         this(ON_DISK, List.of(), settings);
@@ -88,8 +89,7 @@ public final class PostgresServer implements AutoCloseable {
             throws IOException, InterruptedException {
         this.entering = entering;
         this.settings = settings;
-        bin = newest().orElseThrow(() -> new IOException(
-                "there is no PostgreSQL server in " + INSTALLED + "; install your distribution's 'postgresql'"));
+        bin = Tool.POSTGRESQL.path();
         folder = Files.createTempDirectory(parent, "chancery-postgres");
         if (root) {
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -272,29 +272,6 @@ public final class PostgresServer implements AutoCloseable {
     /** Starts it again after {@link #kill}, at the same address; it recovers what it had written. */
     public void startAgain() throws IOException, InterruptedException {
         start();
-    }
-
-    /** Whether this machine has the server's programs. */
-    public static boolean installed() {
-        return newest().isPresent();
-    }
-
-    /** For tests: a clean machine that runs all of them must have the server; whoever works without it may. */
-    public static boolean installedOrDemanded() {
-        return installed() || "true".equals(System.getenv("CHANCERY_CI"));
-    }
-
-    /** The folder of programs of the newest version; folders are named by the major version. */
-    private static Optional<Path> newest() {
-        try (Stream<Path> versions = Files.list(INSTALLED)) {
-            return versions.filter(version -> version.getFileName().toString().matches("\\d+"))
-                    .filter(version -> Files.isExecutable(version.resolve("bin/initdb")))
-                    .max(Comparator.comparing(
-                            version -> Integer.parseInt(version.getFileName().toString())))
-                    .map(version -> version.resolve("bin"));
-        } catch (IOException notThere) {
-            return Optional.empty();
-        }
     }
 
     private String data() {

@@ -9,13 +9,15 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 class PostgresServerIT {
 
     @Test
-    @EnabledIf("org.chancery.engine.trial.PostgresServer#installedOrDemanded")
+    @Requires(Tool.POSTGRESQL)
     void aCommitWaitsForItsReplicas() throws Exception {
         try (PostgresServer server = new PostgresServer();
                 PostgresServer stays = server.replica()) {

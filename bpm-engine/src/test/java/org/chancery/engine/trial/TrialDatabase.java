@@ -28,11 +28,6 @@ public final class TrialDatabase {
 
     private TrialDatabase() {}
 
-    /** Whether the product that this run is for can be used here. */
-    public static boolean isThere() {
-        return !POSTGRES || PostgresServer.installedOrDemanded();
-    }
-
     /** The database of a node whose files are in this folder: the same one each time, empty at first. */
     public static EngineConfig.Database in(Path folder) {
         return POSTGRES ? onServer(folder) : new EngineConfig.Database.H2(folder);

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,10 +35,10 @@ class FolderLockTest {
 
     /** To the system, a process that closes the file once has given up its lock, however often it has it open. */
     @Test
+    @Requires(Tool.PROCFS)
     void aRefusalInThisProcessLetsNoOtherProcessIn() throws IOException {
-        assumeTrue(Files.isReadable(LOCKS));
         try (FolderLock first = FolderLock.take(folder)) {
-            assumeTrue(isLocked());
+            assertThat(isLocked()).as("the operating system holds the lock").isTrue();
             assertThatThrownBy(() -> FolderLock.take(folder)).isInstanceOf(IOException.class);
             assertThat(isLocked()).as("still, by %s", first).isTrue();
         }

@@ -16,6 +16,9 @@ import java.util.concurrent.TimeUnit;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.LogFiles;
 import org.chancery.ledger.Tiles;
+import org.chancery.testkit.GoCommand;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
  * Another implementation of the same standards reads our log: Go's module checksum database client (Debian packages
  * golang and golang-golang-x-mod-dev, which {@code .ci/run} installs) opens the checkpoint and checks every leaf.
  */
+@Requires(Tool.GO)
 class ForeignClientIT {
 
     private static final Path PROGRAM = Path.of("src/test/go/oracle/main.go").toAbsolutePath();
-    private static final Path LIBRARY = Path.of("/usr/share/gocode/src/golang.org/x/mod/sumdb");
     private static final String ORIGIN = "chancery.example/main";
     private static final int LEAVES = 66_000;
 
@@ -41,7 +44,6 @@ class ForeignClientIT {
 
     @BeforeEach
     void serveLog() throws IOException {
-        assertThat(LIBRARY).as("install golang and golang-golang-x-mod-dev").isDirectory();
         key = LogKey.open(temp.resolve("log.p12"), ORIGIN);
         store = LogStore.open(temp.resolve("store"));
         for (int i = 0; i < LEAVES; i++) {
@@ -94,18 +96,13 @@ class ForeignClientIT {
     private record Outcome(int code, String output) {}
 
     private Outcome run(String vkey) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(List.of(
-                "go",
+        Process process = GoCommand.of(
                 "run",
                 PROGRAM.toString(),
                 "http://127.0.0.1:" + server.getAddress().getPort(),
                 vkey,
                 temp.resolve("mirror").toString(),
-                "20261123"));
-        builder.environment().put("GO111MODULE", "off");
-        builder.environment().put("GOFLAGS", "");
-        builder.environment().put("GOPATH", "/usr/share/gocode");
-        Process process = builder.redirectErrorStream(true).start();
+                "20261123").start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
         return new Outcome(process.exitValue(), output);

@@ -15,6 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.CommittedValue;
+import org.chancery.testkit.GoCommand;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Who has no verifier of ours cuts the C2SP tlog-proof out of a receipt, by the commands that the documentation gives, and
  * checks it with Go (Debian packages golang and golang-golang-x-mod-dev).
  */
+@Requires(Tool.GO)
 class ForeignProofIT {
 
     private static final String ORIGIN = "chancery.example/main";
@@ -65,22 +69,17 @@ class ForeignProofIT {
                 Pattern.compile("`(sed -n [^`]* FILE\\.receipt [^`]*)`").matcher(Files.readString(DOCUMENTATION));
         int found = 0;
         for (; commands.find(); found++) {
-            assertThat(run("bash", "-c", commands.group(1))).isEqualTo(new Outcome(0, ""));
+            assertThat(run(new ProcessBuilder("bash", "-c", commands.group(1)))).isEqualTo(new Outcome(0, ""));
         }
         assertThat(found).isEqualTo(2);
     }
 
     private Outcome go(String vkey) throws IOException, InterruptedException {
-        return run("go", "run", PROGRAM.toString(), "FILE.tlog-proof", "entry", vkey);
+        return run(GoCommand.of("run", PROGRAM.toString(), "FILE.tlog-proof", "entry", vkey));
     }
 
-    private Outcome run(String... command) throws IOException, InterruptedException {
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(temp.toFile()).redirectErrorStream(true);
-        builder.environment().put("GO111MODULE", "off");
-        builder.environment().put("GOFLAGS", "");
-        builder.environment().put("GOPATH", "/usr/share/gocode");
-        Process process = builder.start();
+    private Outcome run(ProcessBuilder command) throws IOException, InterruptedException {
+        Process process = command.directory(temp.toFile()).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
         return new Outcome(process.exitValue(), output.replace("exit status 1\n", ""));

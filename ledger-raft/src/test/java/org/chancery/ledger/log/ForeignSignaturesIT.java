@@ -21,6 +21,9 @@ import org.chancery.ledger.verify.Rfc6962;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.GoCommand;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Other implementations and ours agree on the further signature lines, both ways: OpenSSL on P-256 and SM2, Go on Ed25519
  * and P-256 (Debian packages openssl, golang and golang-golang-x-mod-dev).
  */
+@Requires(Tool.OPENSSL)
 class ForeignSignaturesIT {
 
     private static final String ORIGIN = "chancery.example/main";
@@ -98,6 +102,7 @@ class ForeignSignaturesIT {
     }
 
     @Test
+    @Requires(Tool.GO)
     void goReadsTheNoteWithEachOfItsKeysAndPassesOverOtherLines() throws IOException, InterruptedException {
         Path file = Files.writeString(temp.resolve("note"), note.render());
         VerifierKey ed25519 = keyOf(SignatureAlgorithm.ED25519);
@@ -153,9 +158,9 @@ class ForeignSignaturesIT {
     private record Outcome(int code, String output) {}
 
     private static Outcome openssl(String... words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("openssl"));
+        List<String> command = new ArrayList<>(List.of(Tool.OPENSSL.path().toString()));
         command.addAll(List.of(words));
-        return run(command, Map.of());
+        return run(new ProcessBuilder(command).redirectErrorStream(true));
     }
 
     private static void require(String... words) throws IOException, InterruptedException {
@@ -164,16 +169,13 @@ class ForeignSignaturesIT {
     }
 
     private static Outcome go(Path note, VerifierKey... keys) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("go", "run", PROGRAM.toString(), note.toString()));
+        List<String> command = new ArrayList<>(List.of("run", PROGRAM.toString(), note.toString()));
         Arrays.stream(keys).map(VerifierKey::text).forEach(command::add);
-        return run(command, Map.of("GO111MODULE", "off", "GOFLAGS", "", "GOPATH", "/usr/share/gocode"));
+        return run(GoCommand.of(command.toArray(String[]::new)));
     }
 
-    private static Outcome run(List<String> command, Map<String, String> environment)
-            throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().putAll(environment);
-        Process process = builder.start();
+    private static Outcome run(ProcessBuilder command) throws IOException, InterruptedException {
+        Process process = command.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
         return new Outcome(process.exitValue(), output);

@@ -37,14 +37,16 @@ import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.Rfc6962;
 import org.chancery.ledger.verify.SignatureAlgorithm;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys in tokens, with SoftHSM (Debian package softhsm2) and keys made as OPERATING says. */
+@Requires(Tool.SOFTHSM)
 class TokenKeyIT {
 
-    private static final Path LIBRARY = Path.of("/usr/lib/softhsm/libsofthsm2.so");
     private static final String ORIGIN = "chancery.example/main";
     private static final String PIN = "4711-pin";
     private static final Head EMPTY = new Head(0, new Hash(Rfc6962.empty()));
@@ -59,9 +61,6 @@ class TokenKeyIT {
     /** The library reads its settings from the environment, which the build points to a file of ours. */
     @BeforeAll
     static void makeToken() throws IOException, InterruptedException {
-        assumeTrue(
-                Files.exists(LIBRARY) || System.getenv("CHANCERY_CI") != null,
-                "softhsm2 is not installed: keys in tokens are not tested");
         Path settings = Path.of(System.getenv("SOFTHSM2_CONF"));
         Path tokens = Files.createDirectories(settings.resolveSibling("tokens"));
         Files.writeString(settings, "directories.tokendir = " + tokens + "\nobjectstore.backend = file\n");
@@ -151,7 +150,7 @@ class TokenKeyIT {
     @Test
     void whatIsMissingOrLooseIsSaid() throws IOException {
         refused(place("other", pinFile), "no key with a certificate named 'other'");
-        refused(new Signing.Token(LIBRARY, slot + 1, "log", pinFile), "slot " + (slot + 1));
+        refused(new Signing.Token(Tool.SOFTHSM.path(), slot + 1, "log", pinFile), "slot " + (slot + 1));
         refused(new Signing.Token(Path.of("/nowhere/lib.so"), slot, "log", pinFile), "no library /nowhere/lib.so");
         Path open = ownerOnly("open", PIN);
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r--r--"));
@@ -248,11 +247,11 @@ class TokenKeyIT {
 
     private static AuthProvider provider() {
         return (AuthProvider) Security.getProvider("SunPKCS11")
-                .configure("--name=other\nlibrary=" + LIBRARY + "\nslot=" + slot + "\n");
+                .configure("--name=other\nlibrary=" + Tool.SOFTHSM.path() + "\nslot=" + slot + "\n");
     }
 
     private static Signing.Token place(String key, Path pin) {
-        return new Signing.Token(LIBRARY, slot, key, pin);
+        return new Signing.Token(Tool.SOFTHSM.path(), slot, key, pin);
     }
 
     private static Path ownerOnly(String name, String text) throws IOException {
@@ -265,7 +264,7 @@ class TokenKeyIT {
     private static void generate(String alias) throws IOException, InterruptedException {
         Path settings = Files.writeString(
                 folder.resolve(alias + ".cfg"),
-                "name = chancery\nlibrary = " + LIBRARY + "\nslot = " + slot
+                "name = chancery\nlibrary = " + Tool.SOFTHSM.path() + "\nslot = " + slot
                         + "\nattributes(generate,CKO_PRIVATE_KEY,*) = {\nCKA_SENSITIVE = true\nCKA_EXTRACTABLE = false\n}\n");
         run(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),

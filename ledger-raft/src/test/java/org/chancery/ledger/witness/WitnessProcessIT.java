@@ -27,6 +27,9 @@ import java.util.regex.Pattern;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Head;
 import org.chancery.ledger.verify.Siblings;
+import org.chancery.testkit.GoCommand;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,10 +40,6 @@ class WitnessProcessIT {
 
     private static final String ORIGIN = "chancery.example/main";
     private static final Path PROGRAM = Path.of("src/test/go/witness/main.go").toAbsolutePath();
-    /** With the package that verifies cosignatures. */
-    private static final Path SHARED = Path.of("src/test/go").toAbsolutePath();
-
-    private static final Path LIBRARY = Path.of("/usr/share/gocode/src/golang.org/x/mod/sumdb");
 
     @TempDir
     private Path temp;
@@ -62,11 +61,11 @@ class WitnessProcessIT {
 
     /** Go's note package opens what our process cosigned and served; killed, the process remembers it. */
     @Test
+    @Requires(Tool.GO)
     void itCosignsServesAndRemembersThroughAKill() throws Exception {
         Running first = start();
         assertThat(first.line("cosigned")).contains(ORIGIN + " at 300 entries");
         String vkey = Files.readString(temp.resolve("witness/witness.vkey")).strip();
-        assertThat(LIBRARY).as("install golang and golang-golang-x-mod-dev").isDirectory();
         Outcome read = go(first.address, vkey);
         assertThat(read.output).isEqualTo(ORIGIN + " size 300 signed by " + ORIGIN + " and court.example/witness\n");
         System.out.print("WitnessProcessIT: Go read " + read.output);
@@ -258,12 +257,7 @@ class WitnessProcessIT {
     }
 
     private Outcome go(String address, String witnessKey) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(
-                "go", "run", PROGRAM.toString(), address, log.key.verifierKey().text(), witnessKey);
-        builder.environment().put("GO111MODULE", "off");
-        builder.environment().put("GOFLAGS", "");
-        builder.environment().put("GOPATH", SHARED + ":/usr/share/gocode");
-        Process process = builder.redirectErrorStream(true).start();
+        Process process = GoCommand.of("run", PROGRAM.toString(), address, log.key.verifierKey().text(), witnessKey).start();
         started.add(process);
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();

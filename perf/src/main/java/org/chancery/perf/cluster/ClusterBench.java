@@ -14,6 +14,7 @@ import org.chancery.perf.Machine;
 import org.chancery.perf.Sizes;
 import org.chancery.perf.Spread;
 import org.chancery.perf.faults.Victims;
+import org.chancery.testkit.Tool;
 
 /**
  * {@code ./chancery bench cluster [clients [seconds [rounds]]]}: three nodes on this machine beside Operaton alone, on one
@@ -48,7 +49,7 @@ public final class ClusterBench {
     /** Ends the process with status 2 if it cannot be done here. */
     public static void run(String[] arguments) throws Exception {
         List<Integer> size = Sizes.of("cluster [CLIENTS [SECONDS of a block [ROUNDS]]]", arguments, 8, 15, 5);
-        if (!PostgresServer.installed()) {
+        if (!Tool.POSTGRESQL.isAvailable()) {
             System.err.println(
                     "bench cluster compares with PostgreSQL, whose server is not on this machine. Nothing was"
                             + " started; install your distribution's 'postgresql', version 15 or newer, and call it again.");

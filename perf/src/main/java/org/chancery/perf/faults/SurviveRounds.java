@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.chancery.engine.trial.PostgresServer;
 import org.chancery.perf.hosts.TestHosts;
+import org.chancery.testkit.Tool;
 
 /**
  * Seeded rounds in which something bad happens to one node of three, while people work at all of them, in two shards. The
@@ -82,7 +83,7 @@ public final class SurviveRounds {
     /** The server is on its node's host, so that the node reaches it also while it is cut off. */
     private List<String> runOn(TestHosts hosts, Duration atLeast) throws IOException, InterruptedException {
         VictimCluster.Program victims = VictimCluster.victims(folder);
-        if (!PostgresServer.installed()) {
+        if (!Tool.POSTGRESQL.isAvailable()) {
             tell("left out: a node on PostgreSQL, since its server is not installed");
             return run(atLeast, Optional.of(hosts), victims);
         }

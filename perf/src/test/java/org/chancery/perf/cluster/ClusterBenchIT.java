@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.chancery.perf.faults.Victims;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 class ClusterBenchIT {
 
     @Test
-    @EnabledIf("org.chancery.engine.trial.PostgresServer#installedOrDemanded")
+    @Requires(Tool.POSTGRESQL)
     void everySideDoesTheLoadAndNothingIsLeftBehind() throws Exception {
         Comparison comparison;
         try (Belongings belongings = new Belongings()) {

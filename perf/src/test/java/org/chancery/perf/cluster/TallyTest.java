@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.chancery.perf.Spread;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 
 class TallyTest {
@@ -52,6 +54,7 @@ class TallyTest {
     }
 
     @Test
+    @Requires(Tool.PROCFS)
     void whatAChildTakesCountsWhileItLivesAndAfterwards() throws Exception {
         Process shell = new ProcessBuilder(
                         "sh", "-c", "i=0; while [ $i -lt 300000 ]; do i=$((i+1)); done & wait; read end")

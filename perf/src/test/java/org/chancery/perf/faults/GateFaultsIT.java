@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.chancery.engine.trial.PostgresServer;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +29,7 @@ class GateFaultsIT {
     }
 
     @Test
-    @EnabledIf("org.chancery.engine.trial.PostgresServer#installedOrDemanded")
+    @Requires(Tool.POSTGRESQL)
     void norIfAPostgresServerKeepsTheRowsAndDiesToo() throws Exception {
         try (PostgresServer server = PostgresServer.forgetful()) {
             assertThat(new FaultRounds(folder, SEED, System.out, Optional.of(server)).run(ROUNDS / 2))

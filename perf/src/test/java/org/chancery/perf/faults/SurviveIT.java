@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.chancery.engine.trial.PostgresServer;
 import org.chancery.perf.hosts.TestHosts;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One fault of each sort, at one node of three while people work in two shards: nothing lost, nothing twice, nothing told
  * wrongly. This seed slows a disk down, then cuts a leader off, stops one, sets one's clock an hour ahead and kills one.
  */
+@Requires({Tool.TEST_HOSTS, Tool.POSTGRESQL})
 class SurviveIT {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) // the nodes' output tells what went wrong
@@ -21,10 +24,7 @@ class SurviveIT {
 
     @Test
     void theOthersGoOnAndAllAgreeAfterwards() throws Exception {
-        if (Boolean.parseBoolean(System.getenv("CHANCERY_CI"))) {
-            assertThat(TestHosts.lack()).isEmpty();
-            assertThat(PostgresServer.installed()).isTrue();
-        }
+        assertThat(TestHosts.lack()).isEmpty();
         long seed = Long.getLong("survive.seed", 20264988);
         assertThat(new SurviveRounds(folder, seed, System.out).run(Duration.ZERO))
                 .isEmpty();

@@ -23,6 +23,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.chancery.console.NodeScript;
 import org.chancery.engine.Actor.Role;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,7 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /** Somebody at a counter edits the address that leads to a real provider, which still knows the last person. */
+@Requires(Tool.NODE)
 class ProviderLoginIT {
 
     private static final String REFUSED = "/login?trouble=PROVIDER_REFUSED";

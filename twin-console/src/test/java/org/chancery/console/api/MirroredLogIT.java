@@ -29,6 +29,8 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.log.LogKey;
 import org.chancery.ledger.log.LogStore;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,6 +43,7 @@ import org.springframework.web.servlet.DispatcherServlet;
  * A stranger mirrors a log that three voters write and two witnesses cosign, over HTTP, while it grows; and refuses
  * whatever a server shows in the place of the truth.
  */
+@Requires(Tool.GO)
 class MirroredLogIT {
 
     private static final String ORIGIN = "chancery.test/mirrored";

@@ -31,6 +31,8 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.SideLedgers;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -139,6 +141,7 @@ class SideLogsIT {
     }
 
     @Test
+    @Requires(Tool.GO)
     void aStrangerMirrorsItAndGetsProofOfAnyRecord() throws Exception {
         Ledger main = quorum.ledger();
         assertThat(get("/checkpoint").statusCode()).isNotEqualTo(200);

@@ -44,6 +44,8 @@ import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.Limit;
 import org.chancery.rules.Pause;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The forty cases, lived through by one office in the order of time; then each who counts is held to the hand's dates. */
+@Requires(Tool.CHROMIUM)
 class ClockCasesIT {
 
     private static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());

@@ -18,6 +18,8 @@ import org.chancery.engine.Edition;
 import org.chancery.engine.ModelFiles;
 import org.chancery.processes.est.EstService;
 import org.chancery.rules.LegalClock;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,7 @@ class ManualTest {
     }
 
     @Test
+    @Requires(Tool.CHINESE_FONT)
     void everyPageOfThePdfHasVersionAndHashAndADraftSaysThatItIsOne() throws IOException {
         List<String> english = pages(manual(VERSION, P01, Texts.ENGLISH), "est-en.pdf");
         assertThat(english)
@@ -92,6 +95,7 @@ class ManualTest {
     }
 
     @Test
+    @Requires(Tool.CHINESE_FONT)
     void whatAModelSaysIsTextAndNothingIsFetched() throws IOException {
         String attack = "</style></svg><script>alert(1)</script><img src=\"file:///etc/passwd\">";
         String escaped = attack.replace("<", "&lt;").replace("\"", "&quot;");

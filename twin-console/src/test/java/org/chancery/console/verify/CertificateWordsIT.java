@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.Receipts;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a stranger reads of certificates, of cases and of erasures, at a plain HTTP address. */
+@Requires(Tool.CHROMIUM)
 class CertificateWordsIT {
 
     private static final Map<String, List<String>> RECORDED = Map.of(

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.ledger.CasePage;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The page's own program against the same forger, in Chromium: at a plain HTTP address, where there is no WebCrypto, and
  * over HTTPS, where it computes with the browser's own.
  */
+@Requires(Tool.CHROMIUM)
 class ForgerIT {
 
     private static final String RUN = """

@@ -22,6 +22,8 @@ import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.Receipts;
 import org.chancery.ledger.verify.Rfc6962;
 import org.chancery.ledger.verify.VerifyCommand;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a later record does to a receipt or page of a case, in the stranger's browser, and what an answer rests on. */
+@Requires(Tool.CHROMIUM)
 class LaterStatusIT {
 
     private static final String RUN = """

@@ -31,6 +31,8 @@ import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The verifier of browsers says of every algorithm and of every key that ended what the offline one says, with WebCrypto
  * and without it.
  */
+@Requires(Tool.CHROMIUM)
 class LogKeysBrowserIT {
 
     private static final String ORIGIN = Signers.ORIGIN;

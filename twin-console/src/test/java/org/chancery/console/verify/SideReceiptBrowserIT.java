@@ -24,6 +24,8 @@ import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.Receipts;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Browsers say of the receipt of a side ledger's record what the offline verifier says, whatever was done to it. */
+@Requires(Tool.CHROMIUM)
 class SideReceiptBrowserIT {
 
     private static final String LOG = "chancery.example/readings";

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The public vectors in Chromium, asked of the very script that pages carry: once it computes
  * with the bundled curves, once with the browser's own.
  */
+@Requires(Tool.CHROMIUM)
 class SignatureVectorsIT {
 
     private static final Path VECTORS = Path.of("../ledger-raft/src/test/resources/vectors");

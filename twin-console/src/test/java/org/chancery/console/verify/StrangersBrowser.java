@@ -1,6 +1,7 @@
 package org.chancery.console.verify;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.sun.net.httpserver.HttpHandler;
@@ -62,8 +63,7 @@ public final class StrangersBrowser implements AutoCloseable {
     /** A connection that a browser opens for later must keep no other waiting. */
     private final ExecutorService handshakes = Executors.newVirtualThreadPerTaskExecutor();
 
-    private final Playwright playwright;
-    private final Browser browser;
+    private final Chromium browser = new Chromium();
 
     public StrangersBrowser() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -77,9 +77,6 @@ public final class StrangersBrowser implements AutoCloseable {
         secure.setExecutor(handshakes);
         server.start();
         secure.start();
-        playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        browser = Chromium.launch(playwright, "--host-resolver-rules=MAP *.test 127.0.0.1");
     }
 
     void serve(String path, String type, String text) {
@@ -180,7 +177,7 @@ public final class StrangersBrowser implements AutoCloseable {
 
     @Override
     public void close() {
-        playwright.close();
+        browser.close();
         server.stop(0);
         secure.stop(0);
         handshakes.shutdownNow();

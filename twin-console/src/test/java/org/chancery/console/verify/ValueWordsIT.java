@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.ledger.CasePage;
 import org.chancery.ledger.Receipt;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What a stranger reads is words: at a plain HTTP address without WebCrypto, and in a page opened from a disk, on a
  * clock that is not the office's.
  */
+@Requires(Tool.CHROMIUM)
 class ValueWordsIT {
 
     private static final String ELSEWHERE = "America/New_York";

@@ -11,8 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.chancery.ledger.CasePage;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * How long a visitor's browser takes to check a receipt, and the page of a case, for the first time: each on a page just
  * loaded, with nothing remembered. Prints what it measured; how long it takes is no reason to fail.
  */
+@Tag(Suite.BENCHMARK)
+@Requires(Tool.CHROMIUM)
 class VerificationTimeIT {
 
     private static final int LOADS = 5;

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.chancery.twin.Fault;
 import org.chancery.twin.IntakeConfig;
 import org.chancery.twin.Order;
@@ -29,20 +31,14 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With programs that know nothing of ours: Debian's Mosquitto, its clients, and openssl as docs/DEVICES.md uses it. */
-@EnabledIf("installedOrDemanded")
+@Requires({Tool.MOSQUITTO, Tool.OPENSSL})
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MosquittoTest {
 
-    private static final Path MOSQUITTO = Path.of("/usr/sbin/mosquitto");
     private static final List<String> VERSIONS = List.of("mqttv5", "mqttv311");
 
     @TempDir
     private Path folder;
-
-    static boolean installedOrDemanded() {
-        return Files.isExecutable(MOSQUITTO) && Files.isExecutable(Path.of("/usr/bin/mosquitto_pub"))
-                || "true".equals(System.getenv("CHANCERY_CI"));
-    }
 
     @Test
     void theDocumentedLinesOfShellReportInBothVersionsAndOrdersArrive() throws Exception {
@@ -75,7 +71,7 @@ class MosquittoTest {
     @Test
     void anothersBrokerCarriesReadingsAndOrdersAndKeepsWhatTheLastLeaderDidNotCommit() throws Exception {
         IntakeConfig.External external = external();
-        Process mosquitto = new ProcessBuilder(MOSQUITTO.toString(), "-c", "mosquitto.conf")
+        Process mosquitto = new ProcessBuilder(Tool.MOSQUITTO.path().toString(), "-c", "mosquitto.conf")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("mosquitto.log").toFile())

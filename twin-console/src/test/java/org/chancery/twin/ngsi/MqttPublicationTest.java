@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.chancery.engine.Actor.Role;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.chancery.twin.Entity;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -30,11 +32,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test purposes 058 of ETSI's suite, notification by MQTT, against Debian's Mosquitto. */
-@EnabledIf("installedOrDemanded")
+@Requires(Tool.MOSQUITTO)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MqttPublicationTest {
 
-    private static final Path MOSQUITTO = Path.of("/usr/sbin/mosquitto");
     private static final String LOOK = "GET /subscriptions/urn:x:s";
 
     private static Process mosquitto;
@@ -44,10 +45,6 @@ class MqttPublicationTest {
     private static Mqtt5BlockingClient subscriber;
     private static Mqtt5BlockingClient.Mqtt5Publishes heard;
     private static int seats;
-
-    static boolean installedOrDemanded() {
-        return Files.isExecutable(MOSQUITTO) || "true".equals(System.getenv("CHANCERY_CI"));
-    }
 
     @BeforeAll
     static void open(@TempDir Path folder) throws Exception {
@@ -60,7 +57,7 @@ class MqttPublicationTest {
                 password_file passwords
                 allow_anonymous true
                 """.formatted(System.getProperty("user.name"), port));
-        String script = "mosquitto_passwd -b -c passwords ann 'p@ss+' && exec " + MOSQUITTO + " -c mosquitto.conf";
+        String script = "mosquitto_passwd -b -c passwords ann 'p@ss+' && exec " + Tool.MOSQUITTO.path() + " -c mosquitto.conf";
         mosquitto = new ProcessBuilder("sh", "-c", script)
                 .directory(folder.toFile())
                 .start();

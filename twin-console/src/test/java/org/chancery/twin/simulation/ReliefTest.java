@@ -12,6 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.chancery.twin.Forecasts.Plan;
 import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.SimulatedCity.Way;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The physics that the service ctt relies on, without the twin. {@code -Dchancery.seeds=1,2,3} tries other seeds, and
  * {@code -Dchancery.lag=SECONDS} another time from the jam to the orders.
  */
+@Requires(Tool.SUMO)
 class ReliefTest {
 
     private static final List<String> ENTRIES =
@@ -46,7 +49,6 @@ class ReliefTest {
 
     @BeforeAll
     static void readTheTable() throws IOException {
-        Visit.needsSumo();
         try (InputStream table = ReliefTest.class.getResourceAsStream("/decisions/ctt-watch.dmn")) {
             Matcher cell = Pattern.compile("congestion-raiseAt\">\\s*<text>([0-9.]+)")
                     .matcher(new String(table.readAllBytes(), UTF_8));

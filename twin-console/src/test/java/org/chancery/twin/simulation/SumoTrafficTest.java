@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
 import org.chancery.twin.Forecasts.Outcome;
 import org.chancery.twin.Forecasts.Plan;
 import org.chancery.twin.Mischief;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Tool.SUMO)
 class SumoTrafficTest {
 
     private static final String SIGNAL = Terms.id(Terms.SIGNAL, "D3");
@@ -28,11 +31,6 @@ class SumoTrafficTest {
 
     @TempDir
     Path folder;
-
-    @BeforeAll
-    static void needsSumo() {
-        Visit.needsSumo();
-    }
 
     private static Map<String, Map<String, Object>> byDevice(List<Report> reports) {
         return reports.stream().collect(Collectors.toMap(Report::device, Report::values));

@@ -39,11 +39,6 @@ final class Visit implements AutoCloseable {
         assessor = new Assessor(town.town());
     }
 
-    static void needsSumo() {
-        assumeTrue(
-                Sumo.installed().isPresent() || "true".equals(System.getenv("CHANCERY_CI")), "SUMO is not installed");
-    }
-
     static Visit simulated(Path folder, long seed, boolean congested) {
         return new Visit(folder, seed, congested, Optional.of(Sumo.installed().orElseThrow()));
     }

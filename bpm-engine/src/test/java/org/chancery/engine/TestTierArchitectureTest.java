@@ -1,0 +1,18 @@
+package org.chancery.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.chancery.engine.trial.PostgresServer;
+import org.chancery.ledger.Cluster;
+import org.chancery.ledger.Quorum;
+import org.chancery.testkit.TestTierRules;
+import org.junit.jupiter.api.Test;
+
+class TestTierArchitectureTest {
+
+    @Test
+    void testsFollowTheTierRules() {
+        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class).ignoring(PostgresServer.class);
+        assertThat(rules.violations(4)).isEmpty();
+    }
+}

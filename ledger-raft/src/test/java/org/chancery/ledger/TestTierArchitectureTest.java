@@ -1,0 +1,16 @@
+package org.chancery.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.chancery.ledger.raft.LocalGroup;
+import org.chancery.testkit.TestTierRules;
+import org.junit.jupiter.api.Test;
+
+class TestTierArchitectureTest {
+
+    @Test
+    void testsFollowTheTierRules() {
+        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class, LocalGroup.class);
+        assertThat(rules.violations(6)).isEmpty();
+    }
+}

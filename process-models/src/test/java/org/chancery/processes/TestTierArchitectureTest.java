@@ -1,0 +1,17 @@
+package org.chancery.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.chancery.ledger.Cluster;
+import org.chancery.ledger.Quorum;
+import org.chancery.testkit.TestTierRules;
+import org.junit.jupiter.api.Test;
+
+class TestTierArchitectureTest {
+
+    @Test
+    void testsFollowTheTierRules() {
+        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class);
+        assertThat(rules.violations(2)).isEmpty();
+    }
+}

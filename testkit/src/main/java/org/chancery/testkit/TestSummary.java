@@ -1,0 +1,181 @@
+package org.chancery.testkit;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/**
+ * Prints the end of a test run from Surefire's XML reports: the ten slowest classes, skipped tests with the tools they
+ * need, failures, and totals. Needs only the JDK.
+ */
+public final class TestSummary {
+
+    private static final int SLOWEST = 10;
+    private static final int LOGS_SHOWN = 5;
+    private static final int LOG_LINES = 25;
+    private static final int LINE_WIDTH = 240;
+
+    private record TestResult(String name, Optional<String> failure, Optional<String> skipReason) {}
+
+    private record ClassResult(String name, double seconds, List<TestResult> tests, Path output) {
+
+        boolean failed() {
+            return tests.stream().anyMatch(test -> test.failure().isPresent());
+        }
+    }
+
+    private final List<ClassResult> classes = new ArrayList<>();
+
+    /** Reads every {@code TEST-*.xml} below the directory. A missing directory means that no test ran. */
+    TestSummary(Path reports) throws IOException {
+        if (Files.isDirectory(reports)) {
+            try (Stream<Path> files = Files.walk(reports)) {
+                for (Path file : files.sorted().toList()) {
+                    if (file.getFileName().toString().matches("TEST-.*\\.xml")) {
+                        classes.add(read(file));
+                    }
+                }
+            }
+        }
+    }
+
+    /**
+     * Exits with status 1 if a test failed or none was found.
+     *
+     * @param args the directory of reports
+     */
+    public static void main(String[] args) throws IOException {
+        TestSummary summary = new TestSummary(Path.of(args[0]));
+        summary.print(System.out);
+        System.exit(summary.isSuccess() ? 0 : 1);
+    }
+
+    boolean isSuccess() {
+        return tests().findAny().isPresent() && classes.stream().noneMatch(ClassResult::failed);
+    }
+
+    void print(PrintStream out) throws IOException {
+        printFailureLogs(out);
+        printSlowest(out);
+        printSkips(out);
+        printFailures(out);
+        long total = tests().count();
+        long failed = tests().filter(test -> test.failure().isPresent()).count();
+        long skipped = tests().filter(test -> test.skipReason().isPresent()).count();
+        if (total == 0) {
+            out.println("No test ran.");
+        }
+        out.printf(Locale.ROOT, "%n%d passed, %d failed, %d skipped%n", total - failed - skipped, failed, skipped);
+    }
+
+    /** CI keeps only the console output, so it has to show what a failed class logged. */
+    private void printFailureLogs(PrintStream out) throws IOException {
+        for (ClassResult failed : classes.stream()
+                .filter(result -> result.failed() && Files.exists(result.output()))
+                .limit(LOGS_SHOWN)
+                .toList()) {
+            List<String> lines = new String(Files.readAllBytes(failed.output()), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            out.printf("%nEnd of %s:%n", failed.output());
+            lines.stream().skip(Math.max(0, lines.size() - LOG_LINES)).forEach(line -> out.println("  " + cut(line)));
+        }
+    }
+
+    private void printSlowest(PrintStream out) {
+        if (!classes.isEmpty()) {
+            out.printf("%nSlowest classes:%n");
+        }
+        classes.stream()
+                .sorted(Comparator.comparingDouble(ClassResult::seconds).reversed())
+                .limit(SLOWEST)
+                .forEach(result -> out.printf(Locale.ROOT, "  %6.1f s  %s%n", result.seconds(), result.name()));
+    }
+
+    private void printSkips(PrintStream out) {
+        Map<String, Map<String, Integer>> byReason = new TreeMap<>();
+        for (ClassResult result : classes) {
+            result.tests().stream()
+                    .flatMap(test -> test.skipReason().stream())
+                    .forEach(reason -> byReason.computeIfAbsent(reason, first -> new TreeMap<>())
+                            .merge(result.name(), 1, Integer::sum));
+        }
+        if (!byReason.isEmpty()) {
+            out.printf("%nSkipped:%n");
+        }
+        byReason.forEach((reason, counts) -> {
+            out.println("  " + reason);
+            counts.forEach((name, count) -> out.println("    " + name + ": " + count));
+        });
+    }
+
+    private void printFailures(PrintStream out) {
+        if (classes.stream().anyMatch(ClassResult::failed)) {
+            out.printf("%nFailed:%n");
+        }
+        for (ClassResult result : classes) {
+            for (TestResult test : result.tests()) {
+                test.failure()
+                        .ifPresent(message -> out.printf("  %s %s%n    %s%n", result.name(), test.name(), message));
+            }
+        }
+    }
+
+    private Stream<TestResult> tests() {
+        return classes.stream().flatMap(result -> result.tests().stream());
+    }
+
+    private static ClassResult read(Path report) throws IOException {
+        Element suite;
+        try {
+            suite = DocumentBuilderFactory.newInstance()
+                    .newDocumentBuilder()
+                    .parse(report.toFile())
+                    .getDocumentElement();
+        } catch (ParserConfigurationException | SAXException e) {
+            throw new IOException("cannot read the test report " + report, e);
+        }
+        String output = report.getFileName().toString().replaceFirst("TEST-(.*)\\.xml", "$1-output.txt");
+        return new ClassResult(
+                suite.getAttribute("name").replaceFirst("^org\\.chancery\\.", ""),
+                Double.parseDouble(suite.getAttribute("time").replace(",", "")),
+                elements(suite, "testcase").map(TestSummary::readTest).toList(),
+                report.resolveSibling(output));
+    }
+
+    private static TestResult readTest(Element test) {
+        return new TestResult(
+                test.getAttribute("name"),
+                Stream.concat(elements(test, "failure"), elements(test, "error"))
+                        .findFirst()
+                        .map(failure -> failure.getAttribute(failure.hasAttribute("message") ? "message" : "type"))
+                        .map(message -> cut(message.strip().lines().map(String::strip).collect(Collectors.joining(" ")))),
+                elements(test, "skipped").findFirst().map(skip -> skip.getAttribute("message")));
+    }
+
+    private static Stream<Element> elements(Element parent, String name) {
+        NodeList nodes = parent.getElementsByTagName(name);
+        return IntStream.range(0, nodes.getLength()).mapToObj(index -> (Element) nodes.item(index));
+    }
+
+    private static String cut(String line) {
+        return line.length() <= LINE_WIDTH ? line : line.substring(0, LINE_WIDTH) + " ...";
+    }
+}

@@ -1,0 +1,18 @@
+package org.chancery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.chancery.ledger.Cluster;
+import org.chancery.ledger.Quorum;
+import org.chancery.testkit.TestTierRules;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringApplication;
+
+class TestTierArchitectureTest {
+
+    @Test
+    void testsFollowTheTierRules() {
+        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class, SpringApplication.class);
+        assertThat(rules.violations(6)).isEmpty();
+    }
+}
