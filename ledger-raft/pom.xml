@@ -73,7 +73,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- They wait for elections most of the time. -->
-          <forkCount>3</forkCount>
+          <forkCount>4</forkCount>
           <environmentVariables>
             <!-- SoftHSM takes its settings from here; a test writes them. -->
             <SOFTHSM2_CONF>${project.build.directory}/softhsm/softhsm2.conf</SOFTHSM2_CONF>

@@ -31,13 +31,16 @@ import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.testkit.GoCommand;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log of three voters changes its key, loses it, and finds that it was stolen. */
+@Tag(Suite.CLUSTER)
 class LogKeysIT {
 
     private static final String ORIGIN = "chancery.test/main";

@@ -12,9 +12,12 @@ import java.util.stream.Stream;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Suite.FAULTS)
 class QuorumIT {
 
     /** So many leaves that some have left the journal for their tiles. */

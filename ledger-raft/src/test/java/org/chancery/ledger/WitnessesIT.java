@@ -13,10 +13,13 @@ import org.chancery.ledger.verify.LawfulnessNote;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The two witnesses that start with the voters of a process. */
+@Tag(Suite.CLUSTER)
 class WitnessesIT {
 
     private static final String ORIGIN = "chancery.test/main";

@@ -18,9 +18,11 @@ import org.chancery.ledger.LogFiles;
 import org.chancery.ledger.Tiles;
 import org.chancery.testkit.GoCommand;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * golang and golang-golang-x-mod-dev, which {@code .ci/run} installs) opens the checkpoint and checks every leaf.
  */
 @Requires(Tool.GO)
+@Tag(Suite.INTEROP)
 class ForeignClientIT {
 
     private static final Path PROGRAM = Path.of("src/test/go/oracle/main.go").toAbsolutePath();

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.testkit.GoCommand;
+import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * checks it with Go (Debian packages golang and golang-golang-x-mod-dev).
  */
 @Requires(Tool.GO)
+@KeepInFastTier("I4: third-party code verifies our receipts")
 class ForeignProofIT {
 
     private static final String ORIGIN = "chancery.example/main";

@@ -23,8 +23,10 @@ import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.testkit.GoCommand;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and P-256 (Debian packages openssl, golang and golang-golang-x-mod-dev).
  */
 @Requires(Tool.OPENSSL)
+@Tag(Suite.INTEROP)
 class ForeignSignaturesIT {
 
     private static final String ORIGIN = "chancery.example/main";

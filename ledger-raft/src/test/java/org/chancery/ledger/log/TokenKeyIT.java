@@ -38,13 +38,16 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.Rfc6962;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys in tokens, with SoftHSM (Debian package softhsm2) and keys made as OPERATING says. */
 @Requires(Tool.SOFTHSM)
+@Tag(Suite.INTEROP)
 class TokenKeyIT {
 
     private static final String ORIGIN = "chancery.example/main";

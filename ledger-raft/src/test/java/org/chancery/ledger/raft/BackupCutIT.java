@@ -16,10 +16,13 @@ import org.chancery.ledger.Entry;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.log.LogStore;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is restored of a node with shards rests on nothing that is not. */
+@Tag(Suite.FAULTS)
 class BackupCutIT {
 
     private static final TrialShard EAST = new TrialShard("east");

@@ -27,10 +27,13 @@ import org.chancery.ledger.LogKeys;
 import org.chancery.ledger.PersonKeys;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.SideLedgers;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is copied of a running node, and what can be made of it. */
+@Tag(Suite.FAULTS)
 class BackupIT {
 
     private static final Backup.Wish PLAIN = new Backup.Wish(false, Optional.empty(), Optional.empty());

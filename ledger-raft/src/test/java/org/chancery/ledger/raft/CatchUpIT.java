@@ -7,10 +7,13 @@ import java.util.function.Consumer;
 import org.chancery.ledger.Head;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.log.LogStore;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Purged Raft logs: how a voter that was away comes back. */
+@Tag(Suite.FAULTS)
 class CatchUpIT {
 
     @TempDir

@@ -20,12 +20,15 @@ import org.chancery.ledger.LedgerStatus.Role;
 import org.chancery.ledger.Members;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Signing;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that share nothing but their addresses and certificates, here in one process each with its own folder. */
+@Tag(Suite.CLUSTER)
 class ClusterIT {
 
     private static final String ORIGIN = "chancery.test/cluster";

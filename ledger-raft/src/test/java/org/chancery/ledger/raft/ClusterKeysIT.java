@@ -32,12 +32,15 @@ import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Trust;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All nodes of a cluster sign with the log's one key; it changes on all of them while they run. */
+@Tag(Suite.CLUSTER)
 class ClusterKeysIT {
 
     private static final String ORIGIN = "chancery.test/keys";

@@ -18,10 +18,13 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Signing;
 import org.chancery.ledger.TrialPorts;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that signs with SM2 besides Ed25519. */
+@Tag(Suite.CLUSTER)
 class ClusterLinesIT {
 
     private static final String ORIGIN = "chancery.test/lines";

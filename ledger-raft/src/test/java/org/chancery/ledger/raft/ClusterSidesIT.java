@@ -16,12 +16,15 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Roster;
 import org.chancery.ledger.SideLedgers;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Side ledgers of nodes that have a process each. */
+@Tag(Suite.CLUSTER)
 class ClusterSidesIT {
 
     private static final String NAME = "readings";

@@ -13,10 +13,13 @@ import java.util.stream.Stream;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerStatus.Peer;
 import org.chancery.ledger.LedgerStatus.Role;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rotten logs, damaged and failing stores: such a voter stays out, says why, and returns once it is put right. */
+@Tag(Suite.FAULTS)
 class DamagedVoterIT {
 
     @TempDir

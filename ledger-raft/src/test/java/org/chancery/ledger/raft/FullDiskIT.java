@@ -10,12 +10,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes, of which one after the other runs out of disk: what each does, and that it loses nothing. */
+@Tag(Suite.FAULTS)
 class FullDiskIT {
 
     private static final String ORIGIN = "chancery.test/full-disk";

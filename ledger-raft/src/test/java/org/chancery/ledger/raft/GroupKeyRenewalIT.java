@@ -21,10 +21,13 @@ import org.chancery.ledger.GroupCipher.Renewal;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Renewing the group's key wraps it anew and touches nothing that is sealed. */
+@Tag(Suite.CLUSTER)
 class GroupKeyRenewalIT {
 
     private static final byte[] PLAIN = "row images".getBytes(StandardCharsets.UTF_8);

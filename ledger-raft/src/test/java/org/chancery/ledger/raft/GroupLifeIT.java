@@ -21,10 +21,12 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.LedgerStatus.Peer;
 import org.chancery.ledger.LedgerStatus.Role;
+import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Appending, stopping and starting voters. */
+@KeepInFastTier("I1: no append succeeds without a quorum")
 class GroupLifeIT {
 
     @TempDir

@@ -13,10 +13,13 @@ import org.chancery.ledger.Receipt;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A voter that has not applied yet what the others have, and what witnesses have cosigned. */
+@Tag(Suite.FAULTS)
 class LaggingVoterIT {
 
     @TempDir

@@ -16,10 +16,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What callers were told, and what the log holds, when voters go away in the middle of appends. */
+@KeepInFastTier("I2: acknowledged entries survive the loss of the leader")
 class LeaderLossIT {
 
     @TempDir

@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Folders that were lost, whole or in part: a voter gets back what it had, and its vote once it is told. */
+@Tag(Suite.FAULTS)
 class LostFolderIT {
 
     @TempDir

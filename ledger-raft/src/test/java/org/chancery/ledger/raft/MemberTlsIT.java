@@ -25,11 +25,14 @@ import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 import org.chancery.ledger.LedgerException;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Who may talk to the voters of a machine, and what a group does that lost its keys. */
+@Tag(Suite.CLUSTER)
 class MemberTlsIT {
 
     @TempDir

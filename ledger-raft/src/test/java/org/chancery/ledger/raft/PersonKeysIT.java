@@ -14,9 +14,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.PersonKeys;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Suite.FAULTS)
 class PersonKeysIT {
 
     @TempDir

@@ -19,12 +19,15 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Members;
 import org.chancery.ledger.Roster;
 import org.chancery.ledger.Roster.Node;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes come and go while others write. All run in this process, each with its own folder. */
+@Tag(Suite.CLUSTER)
 class ReshapedClusterIT {
 
     private static final String ORIGIN = "chancery.test/reshaped";

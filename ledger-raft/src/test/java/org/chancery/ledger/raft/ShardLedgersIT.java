@@ -23,10 +23,13 @@ import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.LogKeys;
 import org.chancery.ledger.Members;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ledgers of shards, on one machine and in a cluster. */
+@Tag(Suite.CLUSTER)
 class ShardLedgersIT {
 
     private static final String ORIGIN = "chancery.test/main";

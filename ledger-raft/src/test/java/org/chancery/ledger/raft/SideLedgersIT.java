@@ -28,10 +28,13 @@ import org.chancery.ledger.SideLedgers.Standing;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ledgers beside the main one, on three voters of one process. */
+@Tag(Suite.CLUSTER)
 class SideLedgersIT {
 
     private static final String NAME = "readings";

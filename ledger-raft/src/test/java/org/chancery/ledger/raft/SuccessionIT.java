@@ -13,12 +13,15 @@ import java.util.concurrent.TimeUnit;
 import org.chancery.ledger.Committed;
 import org.chancery.ledger.TrialPorts;
 import org.chancery.ledger.raft.RaftSettings.Timeouts;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first node leads. The others draw their time-outs from a week: an election among them was not begun by one. */
+@Tag(Suite.CLUSTER)
 class SuccessionIT {
 
     private static final Timeouts NEVER = new Timeouts(Timeouts.CLUSTER.min(), Duration.ofDays(7));

@@ -29,13 +29,16 @@ import org.chancery.ledger.Head;
 import org.chancery.ledger.verify.Siblings;
 import org.chancery.testkit.GoCommand;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./chancery witness} as a process of its own; a foreign program reads what it cosigned. */
+@Tag(Suite.INTEROP)
 class WitnessProcessIT {
 
     private static final String ORIGIN = "chancery.example/main";
