@@ -20,12 +20,13 @@ import java.util.function.DoublePredicate;
 import java.util.stream.IntStream;
 import org.chancery.rules.Threshold.Measure;
 import org.chancery.rules.Window.Standing;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Windows by example, and against one that keeps every reading and counts all anew. */
 class WindowPropertyTest {
 
-    private static final long SEED = Long.getLong("chancery.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
     private static final Threshold JAM =
             new Threshold(Measure.MEAN, 35, 20, ofSeconds(60), ofSeconds(120), ofSeconds(300));
 
@@ -75,7 +76,6 @@ class WindowPropertyTest {
 
     @Test
     void inWhateverOrderReadingsComeItJudgesAsOneThatForgetsNothing() {
-        System.out.println("-Dchancery.seed=" + SEED);
         Random random = new Random(SEED);
         Set<Standing> seen = EnumSet.noneOf(Standing.class);
         for (int run = 0; run < 300; run++) {

@@ -35,6 +35,7 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.verify.VerifyCommand;
+import org.chancery.testkit.TestSeed;
 import org.chancery.twin.state.Replica;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AnchoredReadingsIT {
 
     private static final int DEVICES = 10_000;
-    private static final long SEED = Long.getLong("chancery.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
     private static final Instant BEGIN = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private static final SetClock CLOCK = new SetClock(BEGIN);
     private static final Entity HOME = Entity.of(Terms.METER, "home").having(Terms.PERSONAL, true);
@@ -66,7 +67,6 @@ class AnchoredReadingsIT {
 
     @BeforeAll
     static void aMinute() {
-        System.out.println("AnchoredReadingsIT: -Dchancery.seed=" + SEED);
         quorum = Quorum.start(QuorumConfig.singleMachine("chancery.test/main", folder.resolve("data")));
         engine = EngineNode.start(
                 new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, List.of(), Map.of(), false),

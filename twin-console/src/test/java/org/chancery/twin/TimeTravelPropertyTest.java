@@ -27,6 +27,7 @@ import org.chancery.console.clock.SetClock;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.Entry;
 import org.chancery.ledger.Leaf;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class TimeTravelPropertyTest {
     @TempDir
     private Path folder;
 
-    private final long seed = Long.getLong("chancery.seed", System.nanoTime());
+    private final long seed = TestSeed.get();
     private final Random random = new Random(seed);
     private final SetClock clock = new SetClock(BEGIN);
     private final List<Picture> recorded = new ArrayList<>();
@@ -67,7 +68,6 @@ class TimeTravelPropertyTest {
 
     @BeforeEach
     void live() {
-        System.out.println("TimeTravelPropertyTest: -Dchancery.seed=" + seed);
         twin = TrialTwin.start(folder.resolve("leader"), clock, CHAPTER);
         for (int minute = 0; minute < MINUTES; minute++) {
             for (int second = 1 + random.nextInt(70); second <= 60; second += random.nextInt(50)) {

@@ -23,6 +23,7 @@ import org.chancery.engine.Backtests.Verdict;
 import org.chancery.engine.Cases;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.backtest.SubsidyOffice.Script;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,8 +77,7 @@ class AgainstTheEnginePropertyTest {
 
     @Test
     void whatABacktestForetellsIsWhatTheEngineDoes(@TempDir Path folder) {
-        long seed = Long.getLong("chancery.seed", System.nanoTime());
-        System.out.println("AgainstTheEnginePropertyTest: -Dchancery.seed=" + seed);
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         // two that each change reaches, whatever is drawn
         Map<String, Integer> slowly =

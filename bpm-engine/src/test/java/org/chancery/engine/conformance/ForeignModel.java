@@ -32,8 +32,8 @@ final class ForeignModel {
 
     private static final String BPMN = "http://www.omg.org/spec/BPMN/20100524/MODEL";
     private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
-    private static final Set<String> CONDITIONS =
-            Set.of("conditionExpression", "condition", "loopCardinality", "completionCondition");
+    private static final List<String> CONDITIONS =
+            List.of("conditionExpression", "condition", "loopCardinality", "completionCondition");
     /** Whoever applied is never public; the engine's own names are no variables. */
     private static final Set<String> NO_FACTS = Set.of(
             "applicant",

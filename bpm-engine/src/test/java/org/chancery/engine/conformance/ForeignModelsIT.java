@@ -19,7 +19,7 @@ class ForeignModelsIT {
 
     @Test
     void theJudgeAgreesWithTheEngineOnEveryModelThatRuns() throws Exception {
-        long seed = Long.getLong("chancery.seed", 20261123L);
+        long seed = Long.getLong("foreign.seed", 20261123L);
         long began = System.nanoTime();
         Tally tally = new Tally();
         ForeignModels models = new ForeignModels(Path.of(System.getProperty("chancery.models")));

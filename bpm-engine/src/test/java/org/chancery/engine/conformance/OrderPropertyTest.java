@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.chancery.ledger.Leaf;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /**
  * In a case whose every step needs the one before it, no other order of its records, and no other order of its
- * transitions, is ever said to be lawful. Prints its seed.
+ * transitions, is ever said to be lawful.
  */
 class OrderPropertyTest {
 
@@ -47,8 +48,7 @@ class OrderPropertyTest {
 
     @Test
     void noOtherOrderIsLawful() throws Exception {
-        long seed = Long.getLong("chancery.seed", System.nanoTime());
-        System.out.println("OrderPropertyTest seed " + seed);
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         try (Office office = new Office()) {
             office.deploy("chain.bpmn", Sketch.of("chain", "", CHAIN));

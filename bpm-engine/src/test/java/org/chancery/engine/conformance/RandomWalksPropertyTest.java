@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Wherever the real engine goes on a construct's model, also where nobody thought of, the judge goes along; and restarts
- * of a witness change nothing of what it says of that, or of lies about it. Prints its seed.
+ * of a witness change nothing of what it says of that, or of lies about it.
  */
 class RandomWalksPropertyTest {
 
@@ -27,8 +28,7 @@ class RandomWalksPropertyTest {
 
     @Test
     void whateverTheEngineDoesIsLawful() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("RandomWalksPropertyTest: seed " + seed);
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         int ended = 0;
         int all = 0;

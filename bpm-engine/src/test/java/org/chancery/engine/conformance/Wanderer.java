@@ -6,12 +6,14 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.h2.H2Pool;
 import org.chancery.engine.identity.Acting;
@@ -20,6 +22,7 @@ import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.ledger.Leaf;
 import org.operaton.bpm.engine.ProcessEngineServices;
 import org.operaton.bpm.engine.externaltask.LockedExternalTask;
+import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
 import org.operaton.bpm.engine.runtime.EventSubscription;
@@ -132,8 +135,7 @@ final class Wanderer implements AutoCloseable {
         List<Act> ways = new ArrayList<>();
         ways.add(() -> as(
                 "registry", "p-founder", () -> engine.getRuntimeService().startProcessInstanceById(process, values)));
-        for (EventSubscription waiting :
-                engine.getRuntimeService().createEventSubscriptionQuery().list()) {
+        for (EventSubscription waiting : subscriptions()) {
             if (waiting.getExecutionId() == null && waiting.getEventType().equals("message")) {
                 ways.add(() -> engine.getRuntimeService()
                         .createMessageCorrelation(waiting.getEventName())
@@ -144,7 +146,7 @@ final class Wanderer implements AutoCloseable {
                 ways.add(() -> engine.getRuntimeService().signalEventReceived(waiting.getEventName(), values));
             }
         }
-        for (Job job : engine.getManagementService().createJobQuery().list()) {
+        for (Job job : sorted(engine.getManagementService().createJobQuery().list(), this::activityOf)) {
             ways.add(() -> run(job));
         }
         for (Act way : ways) {
@@ -167,7 +169,7 @@ final class Wanderer implements AutoCloseable {
 
     private List<Act> acts(Map<String, Object> values, Set<String> errors, Set<String> escalations, Random random) {
         List<Act> acts = new ArrayList<>();
-        for (Task task : engine.getTaskService().createTaskQuery().active().list()) {
+        for (Task task : sorted(engine.getTaskService().createTaskQuery().active().list(), Task::getTaskDefinitionKey)) {
             acts.add(() -> complete(task, values));
             acts.add(() -> complete(task, values));
             errors.forEach(code -> acts.add(() -> engine.getTaskService().handleBpmnError(task.getId(), code)));
@@ -176,18 +178,14 @@ final class Wanderer implements AutoCloseable {
         engine.getExternalTaskService().createExternalTaskQuery().notLocked().active().withRetriesLeft().list().stream()
                 .map(work -> work.getTopicName())
                 .distinct()
+                .sorted()
                 .forEach(topic -> acts.add(() -> work(topic, values, errors, random)));
-        for (Job job : engine.getManagementService()
-                .createJobQuery()
-                .active()
-                .withRetriesLeft()
-                .list()) {
+        for (Job job : sorted(engine.getManagementService().createJobQuery().active().withRetriesLeft().list(), this::activityOf)) {
             if (job.getProcessInstanceId() != null) {
                 acts.add(() -> run(job));
             }
         }
-        for (EventSubscription waiting :
-                engine.getRuntimeService().createEventSubscriptionQuery().list()) {
+        for (EventSubscription waiting : subscriptions()) {
             if (waiting.getExecutionId() != null && waiting.getEventType().equals("message")) {
                 acts.add(() -> engine.getRuntimeService()
                         .messageEventReceived(waiting.getEventName(), waiting.getExecutionId()));
@@ -202,11 +200,31 @@ final class Wanderer implements AutoCloseable {
         return acts.isEmpty() ? waitingSteps() : acts;
     }
 
+    /** Queries return rows in the order of their generated ids; a seed needs an order that is the same in each run. */
+    private static <T> List<T> sorted(List<T> rows, Function<T, String> activity) {
+        return rows.stream()
+                .sorted(Comparator.comparing(activity, Comparator.nullsFirst(Comparator.naturalOrder())))
+                .toList();
+    }
+
+    private List<EventSubscription> subscriptions() {
+        return sorted(engine.getRuntimeService().createEventSubscriptionQuery().list(), EventSubscription::getActivityId);
+    }
+
+    private String activityOf(Job job) {
+        return job.getJobDefinitionId() == null
+                ? null
+                : engine.getManagementService()
+                        .createJobDefinitionQuery()
+                        .jobDefinitionId(job.getJobDefinitionId())
+                        .singleResult()
+                        .getActivityId();
+    }
+
     /** Steps that wait for nothing but a call. */
     private List<Act> waitingSteps() {
         List<Act> acts = new ArrayList<>();
-        for (Execution execution :
-                engine.getRuntimeService().createExecutionQuery().active().list()) {
+        for (Execution execution : sorted(engine.getRuntimeService().createExecutionQuery().active().list(), one -> ((ExecutionEntity) one).getActivityId())) {
             for (String at : engine.getRuntimeService().getActiveActivityIds(execution.getId())) {
                 if (engine.getRuntimeService()
                                 .createExecutionQuery()

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.Random;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class RollbackJournalTest {
 
     private static final int SIZE = 40_000;
 
-    private final long seed = Long.getLong("chancery.seed", System.nanoTime());
+    private final long seed = TestSeed.get();
     private final Random random = new Random(seed);
 
     @TempDir

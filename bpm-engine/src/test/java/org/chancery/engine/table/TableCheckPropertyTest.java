@@ -20,6 +20,7 @@ import org.camunda.feel.api.FeelEngineApi;
 import org.camunda.feel.api.FeelEngineBuilder;
 import org.chancery.engine.Checks.Verdict;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.dmn.engine.DmnDecision;
 import org.operaton.bpm.dmn.engine.DmnEngine;
@@ -63,8 +64,7 @@ class TableCheckPropertyTest {
 
     @Test
     void theAnalysisFindsWhatTryingEveryInputFinds() {
-        long first = Long.getLong("seed", new Random().nextLong());
-        System.out.println("TableCheckPropertyTest: -Dseed=" + first);
+        long first = TestSeed.get();
         Set<String> unseen = new TreeSet<>(Set.of(
                 "table.gap", "table.overlap", "table.disagree", "table.never", "table.shadowed", "table.subsumed"));
         for (int i = 0; i < Integer.getInteger("tables", 60) || (!unseen.isEmpty() && i < 1_000); i++) {

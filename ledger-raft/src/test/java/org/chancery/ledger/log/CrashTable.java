@@ -104,7 +104,6 @@ final class CrashTable {
     }
 
     void run() throws IOException {
-        System.out.println("StoreCrashTest seed " + seed + " (repeat with -Dchancery.seed=" + seed + ")");
         for (long entry = 0; entry <= last; entry++) {
             if (CrashEntries.makesLeaf(entry)) {
                 expected.add(CrashEntries.leaf(entry, expected.size()));

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.UUID;
 import org.chancery.ledger.LedgerException;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +26,7 @@ class FailedSyncTest {
 
     private static final int LEAVES = 250;
 
-    private final long seed = Long.getLong("chancery.seed", System.nanoTime());
+    private final long seed = TestSeed.get();
 
     @TempDir
     private Path temp;
@@ -33,7 +34,6 @@ class FailedSyncTest {
     @ParameterizedTest
     @ValueSource(strings = {"journal", "synced.tmp", "000.tmp", "journal.tmp"})
     void whatIsSyncedLaterHoldsAllTheSame(String file) throws IOException {
-        System.out.println("FailedSyncTest seed " + seed + " (repeat with -Dchancery.seed=" + seed + ")");
         Random random = new Random(seed);
         for (int n = 0; n < TIMES; n++) {
             Path folder = Files.createDirectory(temp.resolve("store-" + n));

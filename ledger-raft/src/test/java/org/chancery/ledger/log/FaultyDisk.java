@@ -9,13 +9,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * A disk that dies at a chosen step and after that refuses everything, as for a killed process. {@link #losePower} then
@@ -42,7 +42,9 @@ public final class FaultyDisk implements Disk {
 
     private final int dieAt;
     private final Fault fault;
-    private final Map<Path, Written> files = new HashMap<>();
+    /** Sorted, so that a seed damages the same files whatever the temporary folder is called. */
+    private final Map<Path, Written> files = new TreeMap<>();
+
     private final Set<Path> syncedFolders = new HashSet<>();
     private final Deque<PendingName> pendingNames = new ArrayDeque<>();
     private final List<Step> steps = new ArrayList<>();

@@ -11,6 +11,7 @@ import java.util.UUID;
 import org.chancery.ledger.Committed;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Leaf;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,15 +26,13 @@ class LogStorePropertyTest {
     @TempDir
     private Path folder;
 
-    private final long seed = Long.getLong("chancery.seed", System.nanoTime());
-    private final Random random = new Random(seed);
+    private final Random random = new Random(TestSeed.get());
     private final NaiveTree tree = new NaiveTree();
     private final List<Leaf> leaves = new ArrayList<>();
     private LogStore.Applied applied = LogStore.Applied.NOTHING;
 
     @Test
     void agreesWithTheOracleThroughAppendsAndReopenings() {
-        System.out.println("LogStorePropertyTest seed " + seed + " (repeat with -Dchancery.seed=" + seed + ")");
         LogStore store = open();
         for (int step = 0; step < STEPS; step++) {
             switch (random.nextInt(40)) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +23,7 @@ class StoreCrashTest {
     @TempDir
     private Path folder;
 
-    private final long seed = Long.getLong("chancery.seed", System.nanoTime());
+    private final long seed = TestSeed.get();
 
     @Test
     void everyStepOfBeginningAStore() throws IOException {

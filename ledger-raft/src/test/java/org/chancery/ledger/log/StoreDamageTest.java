@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,11 +52,9 @@ class StoreDamageTest {
 
     @Test
     void aChangedByteAnywhereInAnyFileIsFoundByAWholeCheck() throws IOException {
-        long seed = Long.getLong("chancery.seed", System.nanoTime());
-        System.out.println("StoreDamageTest seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         try (var files = Files.walk(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 if (file.endsWith("lock")) {
                     continue;
                 }
@@ -77,7 +76,7 @@ class StoreDamageTest {
     @Test
     void aMissingOrShortenedFileIsFoundAtOpening() throws IOException {
         try (var files = Files.walk(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 if (file.endsWith("lock") || file.endsWith("synced")) {
                     continue;
                 }

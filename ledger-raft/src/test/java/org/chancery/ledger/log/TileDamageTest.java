@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,12 +27,11 @@ class TileDamageTest {
     @TempDir
     private static Path folder;
 
-    private static final long seed = Long.getLong("chancery.seed", System.nanoTime());
+    private static final long seed = TestSeed.get();
     private final Random random = new Random(seed);
 
     @BeforeAll
     static void fill() {
-        System.out.println("TileDamageTest seed " + seed + " (repeat with -Dchancery.seed=" + seed + ")");
         StoreState.Sealing eachTile = new StoreState.Sealing(1, Long.MAX_VALUE);
         try (LogStore store = LogStore.open(folder, new FileDisk(folder), eachTile)) {
             for (int i = 0; i < LEAVES; i++) {

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,12 +73,9 @@ class LeaderLossIT {
         }
     }
 
-    /** Seeded: print the seed of a failing run into {@code -Dchancery.seed} to see it again. */
     @Test
     void votersThatComeAndGoUnderLoadLoseNothingAndRepeatNothing() throws Exception {
-        long seed = Long.getLong("chancery.seed", System.nanoTime());
-        System.out.println("LeaderLossIT seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         try (LocalGroup group = Records.start(data, 50)) {
             group.ledger().follow(this::follow);
             AtomicBoolean stop = new AtomicBoolean();

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,9 +33,7 @@ class SharedEntriesIT {
 
     @Test
     void whoGivesUpSpoilsNothingForThoseWhoShareItsEntry() throws Exception {
-        long seed = Long.getLong("chancery.seed", System.nanoTime());
-        System.out.println("SharedEntriesIT seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         try (LocalGroup group = Records.start(data, 1_000)) {
             Records.awaitTerm(group.ledger());
             long before = applied(group);

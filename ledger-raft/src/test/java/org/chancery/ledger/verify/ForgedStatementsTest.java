@@ -12,11 +12,12 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.chancery.ledger.Judgement;
 import org.chancery.ledger.verify.StatementVerifier.Outcome;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The forger at statements of lawfulness and their lists: has everything but the key. The seed is printed. */
+/** The forger at statements of lawfulness and their lists: has everything but the key. */
 class ForgedStatementsTest {
 
     private static final int FLIPS = 200;
@@ -53,14 +54,13 @@ class ForgedStatementsTest {
 
     @Test
     void noForgeryIsTakenForAStatement() {
-        long seed = Long.getLong("chancery.seed", System.nanoTime());
         Outcome good = verifier.verify(genuine.getBytes(UTF_8), Optional.of(list.getBytes(UTF_8)));
         assertThat(((Outcome.Genuine) good).findings()).contains(SignedStatement.FINDINGS);
-        flips(new Random(seed));
+        flips(new Random(TestSeed.get()));
         texts();
         lists();
         foreign();
-        System.out.println("ForgedStatementsTest: seed " + seed + ", none genuine: " + outcomes);
+        System.out.println("ForgedStatementsTest: none genuine: " + outcomes);
         assertThat(outcomes.values().stream().mapToInt(Integer::intValue).sum()).isGreaterThan(400);
         assertThat(outcomes.keySet()).contains("Altered", "Malformed", "OtherList", "UnknownSigner");
     }

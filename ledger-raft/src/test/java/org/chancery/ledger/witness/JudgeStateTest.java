@@ -25,6 +25,7 @@ import org.chancery.ledger.log.FaultyDisk;
 import org.chancery.ledger.log.FileDisk;
 import org.chancery.ledger.log.NaiveTree;
 import org.chancery.ledger.log.SigningKey;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,7 +132,7 @@ class JudgeStateTest {
     /** The process dies at each step of the disk, before or after it, killed or without power. */
     @Test
     void whereverItDiesTheNextOneFindsTheStateBeforeOrAfter() throws IOException {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         int deaths = 0;
         List<String> steps = new ArrayList<>();
@@ -161,7 +162,7 @@ class JudgeStateTest {
                 break;
             }
         }
-        System.out.println("JudgeStateTest: seed " + seed + ", " + deaths + " deaths");
+        System.out.println("JudgeStateTest: " + deaths + " deaths");
         assertThat(steps).contains("rename to memory", "sync records-1", "write records-1", "sync memory.tmp");
     }
 

@@ -6,18 +6,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 
 class NameIndexTest {
 
     private static final int PUTS = 50_000;
 
-    /** As a map does; prints its seed. */
+    /** As a map does. */
     @Test
     void findsWhatWasPutLast() {
-        long seed = System.nanoTime();
-        System.out.println("NameIndexTest: seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         NameIndex index = new NameIndex();
         Map<String, NameIndex.Place> expected = new HashMap<>();
         for (int i = 0; i < PUTS; i++) {

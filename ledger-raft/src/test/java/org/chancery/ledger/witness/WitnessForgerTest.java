@@ -16,13 +16,13 @@ import java.util.TreeMap;
 import org.chancery.ledger.LogFiles;
 import org.chancery.ledger.verify.Rfc6962;
 import org.chancery.ledger.verify.SignedNote;
-import org.junit.jupiter.api.BeforeEach;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A witness against the forger: what it is asked to cosign, what it reads of a log that it follows, what its peers show
- * it, and the models that it judges by. The seed is new each time, and printed.
+ * it, and the models that it judges by.
  */
 class WitnessForgerTest {
 
@@ -31,14 +31,8 @@ class WitnessForgerTest {
     @TempDir
     private Path temp;
 
-    private long seed;
-    private Random random;
-
-    @BeforeEach
-    void draw() {
-        seed = System.nanoTime();
-        random = new Random(seed);
-    }
+    private final long seed = TestSeed.get();
+    private final Random random = new Random(seed);
 
     @Test
     void noForgedRequestIsCosigned() throws Exception {
@@ -61,7 +55,7 @@ class WitnessForgerTest {
                         Integer::sum);
             });
             System.out.println(
-                    "WitnessForgerTest: seed " + seed + ", " + forged.size() + " requests, none cosigned: " + answers);
+                    "WitnessForgerTest: " + forged.size() + " requests, none cosigned: " + answers);
             assertThat(forged).hasSizeGreaterThan(500);
             assertThat(answers)
                     .containsOnlyKeys(
@@ -109,7 +103,7 @@ class WitnessForgerTest {
                 }
             }
         }
-        System.out.println("WitnessForgerTest: seed " + seed + ", 150 checkpoints of a server, none cosigned");
+        System.out.println("WitnessForgerTest: 150 checkpoints of a server, none cosigned");
     }
 
     /** A proof is computed from tiles; a changed one proves nothing, and accuses nobody. */
@@ -140,7 +134,7 @@ class WitnessForgerTest {
             assertThat(new LogFollower(new RemoteLog(new Web(), log.address()), witness).look())
                     .isEqualTo(new LogFollower.Look.Cosigned("log.example", 520));
         }
-        System.out.println("WitnessForgerTest: seed " + seed + ", 100 sets of tiles, none cosigned");
+        System.out.println("WitnessForgerTest: 100 sets of tiles, none cosigned");
     }
 
     @Test
@@ -173,7 +167,7 @@ class WitnessForgerTest {
             peer.other.put(path, lie);
             assertThat(comparison.compare("log.example", read)).isInstanceOf(PeerComparison.Found.Contradiction.class);
         }
-        System.out.println("WitnessForgerTest: seed " + seed + ", 150 checkpoints of a peer, nobody accused");
+        System.out.println("WitnessForgerTest: 150 checkpoints of a peer, nobody accused");
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.chancery.perf.history.CaseTask.Act;
 import org.chancery.perf.history.CaseTask.Call;
 import org.chancery.perf.history.CaseTask.State;
 import org.chancery.perf.history.Linearizability.Verdict;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,12 +28,11 @@ class LinearizabilityPropertyTest {
     private static final List<String> ANSWERS =
             List.of("ok", "free", "held a", "held b", "held c", "done a", "done b", "done c");
 
-    private final long seed = System.nanoTime();
+    private final long seed = TestSeed.get();
     private final Random random = new Random(seed);
 
     @Test
     void theCheckerAgreesWithTryingEveryOrder() {
-        System.out.println("histories of cases, seed " + seed);
         Map<Boolean, Integer> found = new HashMap<>();
         for (int i = 0; i < HISTORIES; i++) {
             List<Operation<Call, String>> real = real();

@@ -15,17 +15,18 @@ import org.chancery.engine.comparison.FileChanges;
 import org.chancery.processes.est.EstService;
 import org.chancery.processes.evl.EvlService;
 import org.chancery.rules.LegalClock;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /**
  * Changes the shipped models at random, by code that knows nothing of the comparison: each change is told, none that means
- * something is called cosmetic, and another spelling is no change. Prints its seed.
+ * something is called cosmetic, and another spelling is no change.
  */
 class ComparisonPropertyTest {
 
     private static final int ROUNDS = Integer.getInteger("chancery.rounds", 100);
 
-    private final long seed = Long.getLong("chancery.seed", System.nanoTime());
+    private final long seed = TestSeed.get();
     private final Random random = new Random(seed);
 
     @Test
@@ -45,7 +46,6 @@ class ComparisonPropertyTest {
 
     @Test
     void anotherSpellingIsNoChange() throws Exception {
-        System.out.println("ComparisonPropertyTest seed " + seed);
         Map<String, String> respelt = new HashMap<>();
         for (String suffix : List.of(".bpmn", ".dmn", ".form")) {
             for (Map.Entry<String, String> file : shipped().ending(suffix).entrySet()) {
@@ -57,7 +57,6 @@ class ComparisonPropertyTest {
     }
 
     private void mutate(String suffix) throws Exception {
-        System.out.println("ComparisonPropertyTest seed " + seed);
         List<String> files = new ArrayList<>(shipped().ending(suffix).values());
         for (int round = 0; round < ROUNDS; round++) {
             String text = files.get(random.nextInt(files.size()));

@@ -29,6 +29,7 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.log.LogKey;
 import org.chancery.ledger.log.LogStore;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,8 +57,8 @@ class MirroredLogIT {
     @TempDir
     private static Path temp;
 
-    private static final long seed = Long.getLong("chancery.seed", System.nanoTime());
-    private static final Random random = new Random(seed);
+    private static final long seed = TestSeed.get();
+    private final Random random = new Random(seed);
     private static GoMirror go;
     private static Quorum quorum;
     private static LyingLedger server;
@@ -68,7 +69,6 @@ class MirroredLogIT {
 
     @BeforeAll
     static void serve() throws Exception {
-        System.out.println("MirroredLogIT seed " + seed + " (repeat with -Dchancery.seed=" + seed + ")");
         go = GoMirror.build(temp);
         QuorumConfig config = QuorumConfig.singleMachine(ORIGIN, temp.resolve("data"));
         Quorum.start(config).close(); // makes the keys

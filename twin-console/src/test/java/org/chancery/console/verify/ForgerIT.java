@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.ledger.CasePage;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -122,7 +123,7 @@ class ForgerIT {
     /** Every answer is that of the command line. */
     @Test
     void noForgedCertificateSealsACaseWithOrWithoutWebCrypto() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         ForgedCertificates forged = new ForgedCertificates(folder, forger, seed);
         List<byte[]> bases = forged.bases();
         Map<String, Object> work = Map.of(
@@ -144,7 +145,7 @@ class ForgerIT {
                         .isEqualTo(forged.word(forgery.file()))
                         .isNotEqualTo("sealed");
             }
-            System.out.println("ForgerIT: seed " + seed + ", " + forged.all().size() + " certificates at " + host
+            System.out.println("ForgerIT: " + forged.all().size() + " certificates at " + host
                     + ", each answered as by the command line, none sealed");
         }
     }
@@ -224,7 +225,7 @@ class ForgerIT {
 
     @Test
     void noForgeryIsValidWithOrWithoutWebCrypto() throws Exception {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         try (GenuineCase genuine = new GenuineCase(folder)) {
             Forgeries forgeries = new Forgeries(genuine, forger, seed);
             List<byte[]> bases = forgeries.bases();
@@ -238,8 +239,7 @@ class ForgerIT {
                                     .toList());
             for (String host : List.of("plain.test", "secure.test")) {
                 Map<?, ?> found = browser.ask(host, RUN, work);
-                System.out.println("ForgerIT: seed " + seed + ", "
-                        + forgeries.all().size() + " forgeries at " + host
+                System.out.println("ForgerIT: " + forgeries.all().size() + " forgeries at " + host
                         + " in " + found.get("millis") + " ms, computed by " + found.get("computed") + ", accepted: "
                         + found.get("accepted"));
                 assertThat(found.get("secure")).isEqualTo(host.equals("secure.test"));

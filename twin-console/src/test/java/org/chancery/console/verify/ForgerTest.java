@@ -11,10 +11,11 @@ import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verifier of the command line against the forger. The seed is new each time, and printed. */
+/** The verifier of the command line against the forger. */
 class ForgerTest {
 
     @TempDir
@@ -25,7 +26,7 @@ class ForgerTest {
 
     @Test
     void theGenuineAreValidAndNoForgeryIs() throws Exception {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         try (GenuineCase genuine = new GenuineCase(folder)) {
             WitnessPolicy policy = WitnessPolicy.parse(genuine.signers.policy());
             List<VerifierKey> logs =
@@ -44,7 +45,7 @@ class ForgerTest {
                 verdicts.merge(verdict.getClass().getSimpleName(), 1, Integer::sum);
             }
             System.out.println(
-                    "ForgerTest: seed " + seed + ", " + forgeries.all().size() + " forgeries, none valid: " + verdicts);
+                    "ForgerTest: " + forgeries.all().size() + " forgeries, none valid: " + verdicts);
             assertThat(forgeries.all()).hasSizeGreaterThan(500);
         }
     }
@@ -57,7 +58,7 @@ class ForgerTest {
 
     @Test
     void noForgedCertificateSealsACase() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         ForgedCertificates forged = new ForgedCertificates(folder, forger, seed);
         assertThat(forged.bases())
                 .allSatisfy(base -> assertThat(forged.word(base)).isEqualTo("sealed"));
@@ -68,7 +69,7 @@ class ForgerTest {
             words.merge(word, 1, Integer::sum);
         }
         System.out.println(
-                "ForgerTest: seed " + seed + ", " + forged.all().size() + " certificates, none sealed: " + words);
+                "ForgerTest: " + forged.all().size() + " certificates, none sealed: " + words);
         assertThat(forged.all()).hasSizeGreaterThan(500);
         assertThat(words.keySet()).containsExactly("altered", "malformed", "mixed", "open", "unknown");
     }
