@@ -35,21 +35,31 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.Forecasts;
 import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.Terms;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What the operations room does. {@link CityPicturesIT} shows how it looks, {@link CityFramesIT} how fast it draws. */
-@TestMethodOrder(MethodOrderer.MethodName.class)
 class CityIT extends StagedRoom {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private static Page desk;
 
+    /** The steps share one city and its clock. The last two advance it by hours, which ends all sessions. */
     @Test
-    void withoutWebGlAndByKeysAlone_fromADistrictToTheProofOfAReading() {
+    void operatorsWorkThroughAnEvening() {
+        step(this::anAlertComesByItself_isAnsweredWithAReason_andThePastKnowsNothingOfIt);
+        step(this::layersAreGeoJson_nowAndThen_forThoseWhoMayWatch);
+        step(this::oneAlertIsTakenUp_handedOn_escalatedAndGivenACase_whoseReadingOfAHouseholdShows);
+        step(this::plansAreCompared_andOnlyAnOperatorInThePresentOpensACase);
+        step(this::registeringACompanyPutsItAndItsLicenceAtItsAddress);
+        step(this::theWallKeepsItsLogIn_untouched_andEscapeLeavesIt);
+        step(this::withoutWebGlAndByKeysAlone_fromADistrictToTheProofOfAReading);
+        step(this::yellowSmogWaitsTwoHoursForItsSignature_andThenOperatorsAreCalled);
+        step(this::yesterdaysInspectorBeganWithTheFrozenReadings_andWhatChangedIsPublishedInWords);
+    }
+
+    private void withoutWebGlAndByKeysAlone_fromADistrictToTheProofOfAReading() {
         city.refuse(jam.caseNumber().orElseThrow());
         city.pass(Duration.ofMinutes(1)); // after which the main ledger vouches for the readings
         Page page = desk("city");
@@ -85,8 +95,7 @@ class CityIT extends StagedRoom {
         assertThat(page.locator("[data-verdict]").first()).hasAttribute("data-verdict", "done");
     }
 
-    @Test
-    void anAlertComesByItself_isAnsweredWithAReason_andThePastKnowsNothingOfIt() {
+    private void anAlertComesByItself_isAnsweredWithAReason_andThePastKnowsNothingOfIt() {
         Page page = person("city", "zh-CN");
         assertThat(page.locator("city-stage")).hasAttribute("data-state", "drawn");
         assertThat(page.locator(".city-source")).containsText("仿真");
@@ -141,8 +150,7 @@ class CityIT extends StagedRoom {
         await().pollInSameThread().atMost(PATIENCE).until(() -> (Boolean) page.evaluate(pitch + " === 0"));
     }
 
-    @Test
-    void theWallKeepsItsLogIn_untouched_andEscapeLeavesIt() {
+    private void theWallKeepsItsLogIn_untouched_andEscapeLeavesIt() {
         Page page = desk("city");
         page.locator("#city-to-wall").press("Enter");
         assertThat(page.locator(".masthead-right")).isHidden();
@@ -155,8 +163,7 @@ class CityIT extends StagedRoom {
         assertThat(page.locator(".masthead-right")).isVisible();
     }
 
-    @Test
-    void oneAlertIsTakenUp_handedOn_escalatedAndGivenACase_whoseReadingOfAHouseholdShows() {
+    private void oneAlertIsTakenUp_handedOn_escalatedAndGivenACase_whoseReadingOfAHouseholdShows() {
         String meter = city.ofType(Terms.METER)
                 .filter(Entity::isPersonal)
                 .findFirst()
@@ -208,8 +215,7 @@ class CityIT extends StagedRoom {
                 page, () -> page.locator("#city-confirm").press("Enter"), page.locator(".city-acts .notice-done"));
     }
 
-    @Test
-    void plansAreCompared_andOnlyAnOperatorInThePresentOpensACase() {
+    private void plansAreCompared_andOnlyAnOperatorInThePresentOpensACase() {
         Page page = desk("city?entity=" + SyntheticCity.CORRIDOR);
         page.locator("#city-compare").press("Enter");
         assertThat(page.locator("#city-what-if [role=status]"))
@@ -235,8 +241,7 @@ class CityIT extends StagedRoom {
         assertThat(page.locator(".city-panel [data-case]")).containsText("Inspection of public equipment");
     }
 
-    @Test
-    void registeringACompanyPutsItAndItsLicenceAtItsAddress() {
+    private void registeringACompanyPutsItAndItsLicenceAtItsAddress() {
         String number = FiledCase.file(office, FiledCase.COMPANY);
         FiledCase.complete(office, "registrar", number, Map.of("registrarDecision", "grant"));
         FiledCase.APPROVALS.forEach((person, values) -> FiledCase.complete(office, person, number, values));
@@ -254,8 +259,7 @@ class CityIT extends StagedRoom {
         assertThat(page.locator(".city-panel .facts")).containsText(Pattern.compile("Height.*Address\\s*示范路88号"));
     }
 
-    @Test
-    void layersAreGeoJson_nowAndThen_forThoseWhoMayWatch() {
+    private void layersAreGeoJson_nowAndThen_forThoseWhoMayWatch() {
         Page program = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
         opened.add(program);
         APIResponse traffic = layer(program, "analyst", "traffic");
@@ -289,8 +293,7 @@ class CityIT extends StagedRoom {
         assertThat(layer(program, "city", "air?at=yesterday").status()).isEqualTo(422);
     }
 
-    @Test
-    void yellowSmogWaitsTwoHoursForItsSignature_andThenOperatorsAreCalled() { // last by its name, for log-ins end
+    private void yellowSmogWaitsTwoHoursForItsSignature_andThenOperatorsAreCalled() {
         String number = smog().number();
         Page officer = person("environment", "en");
         assertThat(officer.locator(".task-due")).containsText("Due today: 19:");
@@ -309,8 +312,7 @@ class CityIT extends StagedRoom {
         assertThat(page.locator("#city-cases [data-case]").first()).containsText("Overdue since 19:");
     }
 
-    @Test
-    void yesterdaysInspectorBeganWithTheFrozenReadings_andWhatChangedIsPublishedInWords() { // log-ins end here too
+    private void yesterdaysInspectorBeganWithTheFrozenReadings_andWhatChangedIsPublishedInWords() {
         Entity meter = city.ofType(Terms.METER)
                 .filter(one -> !one.isPersonal())
                 .toList()

@@ -13,16 +13,11 @@ import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.Terms;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code -Dchancery.pictures=all} it leaves pictures of the operations room in {@code target/screens}. */
 @EnabledIfSystemProperty(named = "chancery.pictures", matches = "all")
-@TestMethodOrder(MethodOrderer.MethodName.class)
 class CityPicturesIT extends StagedRoom {
 
     /** Each look in one light; between them the languages have both. */
@@ -55,9 +50,17 @@ class CityPicturesIT extends StagedRoom {
         city.room().alerts().escalate(colleague, jam.id(), "K3 +12 min, K7 +15 min");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"en", "zh-CN"})
-    void laptopPhoneAndWall(String language) {
+    /** The last step advances the clock by two hours, which ends all sessions. */
+    @Test
+    void takePictures() {
+        List<String> languages = List.of("en", "zh-CN");
+        languages.forEach(language -> step(() -> laptopPhoneAndWall(language)));
+        languages.forEach(language -> step(() -> panelsAndThePast(language)));
+        languages.forEach(language -> step(() -> signature(language)));
+        step(this::signatureThatIsOverdue);
+    }
+
+    private void laptopPhoneAndWall(String language) {
         Page page = person("city", language);
         for (List<Integer> size : List.of(List.of(1280, 800), List.of(390, 1600), List.of(3840, 2160))) {
             page.setViewportSize(size.get(0), size.get(1));
@@ -71,9 +74,7 @@ class CityPicturesIT extends StagedRoom {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"en", "zh-CN"})
-    void panelsAndThePast(String language) {
+    private void panelsAndThePast(String language) {
         Page page = person("city", language);
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(LIGHTS.get(language)));
         page.locator("[data-alert='" + jam.id() + "']").click();
@@ -108,9 +109,7 @@ class CityPicturesIT extends StagedRoom {
         gallery.look(page, "city-table", language);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"en", "zh-CN"})
-    void signature(String language) {
+    private void signature(String language) {
         Page page = person("environment", language);
         page.locator(".task-name").click();
         page.locator(".holding button").waitFor();
@@ -121,8 +120,7 @@ class CityPicturesIT extends StagedRoom {
         gallery.look(page, "city-signature", language);
     }
 
-    @Test
-    void signatureThatIsOverdue() { // last by its name, for log-ins end
+    private void signatureThatIsOverdue() {
         city.pass(Duration.ofHours(2));
         city.report(0, 1);
         Page officer = person("environment", "zh-CN");

@@ -25,16 +25,13 @@ import org.chancery.JoinCommand;
 import org.chancery.NodesCommand;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code ./chancery cluster 3}: the leader dies under people's hands, and a node comes and goes by order of two. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterIT {
 
     private static final Path PICTURES = Path.of("target", "screens");
@@ -84,10 +81,18 @@ class ClusterIT {
         System.out.println("ClusterIT: " + cluster.said("cluster"));
     }
 
-    /** One death serves both: that of the leader, at which one person types, while another one sends at a standby. */
+    /** Each step uses the cases and the members that the earlier steps left. */
     @Test
-    @Order(1)
-    void whenTheLeaderDiesNobodyLosesWhatWasTypedOrSeesAnError() throws Exception {
+    void clusterSurvivesLeaderLossAndChangesMembers() throws Exception {
+        whenTheLeaderDiesNobodyLosesWhatWasTypedOrSeesAnError();
+        whatIsPostedAtOneStandbyIsReadAtTheOther();
+        aWorkerWaitsAtOneStandbyForWhatIsFiledAtTheOther();
+        aNewNodeJoinsOnceTwoAdministratorsHaveOrderedIt();
+        theCommandDeclinesWhatThePageProposesAndThePageConfirmsARemoval();
+    }
+
+    /** One death serves both: that of the leader, at which one person types, while another one sends at a standby. */
+    private void whenTheLeaderDiesNobodyLosesWhatWasTypedOrSeesAnError() throws Exception {
         lead.moveTo(1); // to which the common address leads first
         Page atLeader = filledIn(office);
         Page atStandby = filledIn(second);
@@ -156,9 +161,7 @@ class ClusterIT {
     }
 
     /** The task is of a case that was filed above. */
-    @Test
-    @Order(2)
-    void whatIsPostedAtOneStandbyIsReadAtTheOther() throws Exception {
+    private void whatIsPostedAtOneStandbyIsReadAtTheOther() throws Exception {
         cluster.awaitNode(1);
         List<Integer> standbys = lead.standbys();
         String task = "/task/" + awaitFreeTask(standbys.getFirst());
@@ -177,9 +180,7 @@ class ClusterIT {
     }
 
     /** Both wait for longer than a standby lets its leader be silent before it looks whether that still leads. */
-    @Test
-    @Order(2)
-    void aWorkerWaitsAtOneStandbyForWhatIsFiledAtTheOther() throws Exception {
+    private void aWorkerWaitsAtOneStandbyForWhatIsFiledAtTheOther() throws Exception {
         cluster.awaitNode(1);
         List<Integer> standbys = lead.standbys();
         int node = standbys.getFirst();
@@ -263,9 +264,7 @@ class ClusterIT {
     }
 
     /** One administrator on the page of node 1, another one with the command at node 2. */
-    @Test
-    @Order(3)
-    void aNewNodeJoinsOnceTwoAdministratorsHaveOrderedIt() throws Exception {
+    private void aNewNodeJoinsOnceTwoAdministratorsHaveOrderedIt() throws Exception {
         cluster.awaitNode(1);
         Path fourth = data.resolve("node-4");
         Process join = cluster.start(
@@ -320,9 +319,7 @@ class ClusterIT {
     }
 
     /** The other way round: the page of node 2, the command at node 1; and of the node that joined above. */
-    @Test
-    @Order(4)
-    void theCommandDeclinesWhatThePageProposesAndThePageConfirmsARemoval() {
+    private void theCommandDeclinesWhatThePageProposesAndThePageConfirmsARemoval() {
         Page admin = second.person("admin");
         admin.navigate("nodes");
         Locator nodes = admin.locator(".tag[class*=peer-]");

@@ -23,19 +23,14 @@ import org.chancery.engine.Tasks;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.trial.Insistence;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /** A morning at the registry's inbox; pictures are left in target/screens. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class InboxBrowserIT {
 
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
@@ -72,8 +67,9 @@ class InboxBrowserIT {
         office.close();
     }
 
-    @AfterEach
-    void nothingToMend() {
+    /** Runs one step, closes its pages and checks that they reported no problems. */
+    private void step(Runnable step) {
+        step.run();
         office.leave();
         assertThat(gallery.findings()).isEmpty();
         assertThat(office.complaints).isEmpty();
@@ -83,9 +79,17 @@ class InboxBrowserIT {
         assertThat(page.locator(".task-list .task-about")).hasText(companies);
     }
 
+    /** Each step uses the tasks that the earlier steps left. */
     @Test
-    @Order(1)
-    void aListIsFilteredSortedSavedAndSeenByAColleague() {
+    void clerksAndSupervisorWorkThroughTheInbox() {
+        step(this::aListIsFilteredSortedSavedAndSeenByAColleague);
+        step(this::noRowMovesWhileTasksComeAndGo);
+        step(this::theNextTaskSaysWhyAndOpensByItself);
+        step(this::aSupervisorHandsOverAllThatMatchAndUndoesIt);
+        step(this::whatIsMineAndOverdueInOneDistrictIsTwoClicksAway);
+    }
+
+    private void aListIsFilteredSortedSavedAndSeenByAColleague() {
         Page clerk = office.person("registrar");
         lists(clerk, FiledCase.COMPANY, SPRUCE, TAMARISK, POPLAR);
         clerk.locator("#list-UNASSIGNED").click();
@@ -124,9 +128,7 @@ class InboxBrowserIT {
         gallery.look(colleague, "inbox-found", "zh-CN");
     }
 
-    @Test
-    @Order(2)
-    void noRowMovesWhileTasksComeAndGo() {
+    private void noRowMovesWhileTasksComeAndGo() {
         Page clerk = office.person("registrar");
         Locator rows = clerk.locator(".task-list a");
         assertThat(rows.first()).hasAttribute("tabindex", "0");
@@ -150,9 +152,7 @@ class InboxBrowserIT {
         lists(clerk, FiledCase.COMPANY, SPRUCE, POPLAR, ASPEN);
     }
 
-    @Test
-    @Order(3)
-    void theNextTaskSaysWhyAndOpensByItself() {
+    private void theNextTaskSaysWhyAndOpensByItself() {
         Page clerk = office.person("registrar");
         clerk.locator("#opens-next").check();
         Patiently.until(clerk, () -> clerk.keyboard().press("Control+Alt+N"), clerk.locator(".form-panel"));
@@ -166,9 +166,7 @@ class InboxBrowserIT {
         assertThat(clerk.locator("#list-MINE .chip-count")).hasText("1");
     }
 
-    @Test
-    @Order(4)
-    void aSupervisorHandsOverAllThatMatchAndUndoesIt() {
+    private void aSupervisorHandsOverAllThatMatchAndUndoesIt() {
         PATIENT.act(() -> office.part(Engine.class)
                 .workplace()
                 .duties()
@@ -204,9 +202,7 @@ class InboxBrowserIT {
                 .hasText(new String[] {"Taken on by Wang Min", "Taken on by Wang Min", "Not taken yet"});
     }
 
-    @Test
-    @Order(9)
-    void whatIsMineAndOverdueInOneDistrictIsTwoClicksAway() {
+    private void whatIsMineAndOverdueInOneDistrictIsTwoClicksAway() {
         held("乌鲁木齐白桦软件有限公司", "650103", "红柳路2号", -1);
         held("乌鲁木齐雪松软件有限公司", "650102", "云杉街2号", -1);
         held("乌鲁木齐沙枣软件有限公司", "650103", "红柳路3号", 1);

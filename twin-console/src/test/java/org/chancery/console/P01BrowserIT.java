@@ -18,19 +18,15 @@ import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * P01 with people at real screens: the founder applies, the registrar and six departments decide, a stranger checks.
  * The bank rejects; what the other five decided stands, and the bank makes it good.
  */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class P01BrowserIT {
 
     private static final String COMPANY = "乌鲁木齐云杉软件有限公司";
@@ -53,14 +49,27 @@ class P01BrowserIT {
         office.close();
     }
 
-    @AfterEach
-    void goHome() {
+    /** Runs one step and closes its pages. */
+    private static void step(Executable step) throws Throwable {
+        step.execute();
         office.leave();
     }
 
+    /** Each step continues the case that the first step files. */
     @Test
-    @Order(1)
-    void theFounderIsToldOfEveryMistakeAndFilesOnce() {
+    void companyIsRegisteredFromApplicationToOfflineProof() throws Throwable {
+        step(this::theFounderIsToldOfEveryMistakeAndFilesOnce);
+        step(this::theRegistrarGrantsAndTheFounderSeesItHappen);
+        step(this::theBankRejectsTheOtherFiveStandAndTheBankMakesItGood);
+        step(this::aStrangerVerifiesTheReceiptAndNoticesOneChangedByte);
+        step(this::theFilingIsRevokedByTheGrantAndTheWholeCaseProvesItselfOffline);
+        step(this::theAuditAgrees);
+        step(this::aClerkMayNotOpenTheModels);
+        step(this::nothingComplainedAndNothingLeftThisMachine);
+        step(this::withoutAQuorumNothingIsFiledAndTheScreenSaysSo);
+    }
+
+    private void theFounderIsToldOfEveryMistakeAndFilesOnce() {
         Page founder = office.person("founder");
         founder.locator(".services a").first().click();
         FormJs form = new FormJs(founder);
@@ -100,9 +109,7 @@ class P01BrowserIT {
                 .tick("小规模纳税人");
     }
 
-    @Test
-    @Order(2)
-    void theRegistrarGrantsAndTheFounderSeesItHappen() {
+    private void theRegistrarGrantsAndTheFounderSeesItHappen() {
         Page founder = office.person("founder");
         founder.navigate("case/" + number);
         assertThat(founder.locator(".tokens li")).hasCount(2); // the registrar, and that the clock runs
@@ -134,9 +141,7 @@ class P01BrowserIT {
         Patiently.until(clerk, clerk.locator(".holding .primary")::click, clerk.locator(".form-panel"));
     }
 
-    @Test
-    @Order(3)
-    void theBankRejectsTheOtherFiveStandAndTheBankMakesItGood() {
+    private void theBankRejectsTheOtherFiveStandAndTheBankMakesItGood() {
         Page founder = office.person("founder");
         founder.navigate("case/" + number);
         Page bank = office.person("bank");
@@ -164,9 +169,7 @@ class P01BrowserIT {
         assertThat(founder.locator(".tokens li")).hasCount(0);
     }
 
-    @Test
-    @Order(4)
-    void aStrangerVerifiesTheReceiptAndNoticesOneChangedByte() throws Exception {
+    private void aStrangerVerifiesTheReceiptAndNoticesOneChangedByte() throws Exception {
         Page founder = office.person("founder");
         office.awaitCheckpoint();
         founder.navigate("case/" + number);
@@ -198,9 +201,7 @@ class P01BrowserIT {
         assertThat(stranger.locator("[data-verdict=problem] .notice-title")).containsText("这不是回执");
     }
 
-    @Test
-    @Order(5)
-    void theFilingIsRevokedByTheGrantAndTheWholeCaseProvesItselfOffline() throws Exception {
+    private void theFilingIsRevokedByTheGrantAndTheWholeCaseProvesItselfOffline() throws Exception {
         Page founder = office.person("founder");
         founder.navigate("case/" + number);
         Download first = founder.waitForDownload(
@@ -257,31 +258,23 @@ class P01BrowserIT {
         revoked.setViewportSize(1280, 800);
     }
 
-    @Test
-    @Order(6)
-    void theAuditAgrees() {
+    private void theAuditAgrees() {
         Page auditor = office.person("auditor");
         auditor.locator(".screen > .primary").click();
         assertThat(auditor.locator(".notice-done")).isVisible();
     }
 
-    @Test
-    @Order(7)
-    void aClerkMayNotOpenTheModels() {
+    private void aClerkMayNotOpenTheModels() {
         Page clerk = office.person("tax");
         clerk.navigate("models");
         assertThat(clerk.getByRole(AriaRole.HEADING).first()).hasText("没有这个页面");
     }
 
-    @Test
-    @Order(8)
-    void nothingComplainedAndNothingLeftThisMachine() {
+    private void nothingComplainedAndNothingLeftThisMachine() {
         assertThat(office.complaints).isEmpty();
     }
 
-    @Test
-    @Order(9)
-    void withoutAQuorumNothingIsFiledAndTheScreenSaysSo() {
+    private void withoutAQuorumNothingIsFiledAndTheScreenSaysSo() {
         Page founder = office.person("founder");
         founder.navigate("apply/form/est");
         FormJs form = new FormJs(founder);

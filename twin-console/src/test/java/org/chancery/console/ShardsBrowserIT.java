@@ -16,14 +16,10 @@ import org.chancery.engine.Shards;
 import org.chancery.engine.trial.Insistence;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An administrator adds a shard while the office works; people and programs then use it as they do the main one. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ShardsBrowserIT {
 
     private static final Gallery GALLERY = new Gallery(Path.of("target", "screens"));
@@ -46,9 +42,18 @@ class ShardsBrowserIT {
         office.close();
     }
 
+    /** Each step uses the shard and the case that the earlier steps created. */
     @Test
-    @Order(1)
-    void aShardIsAddedOnlyOnceThatIsConfirmed() {
+    void shardIsAddedUsedAndAudited() throws Exception {
+        aShardIsAddedOnlyOnceThatIsConfirmed();
+        aCaseIsWorkedThereAndAStrangerVerifiesItsReceipt();
+        theCaseLeadsToItsLedgerAndTheShardIsAuditedByItself();
+        programsFindTheShardUnderItsName();
+        theCommandListsAndSaysWhatIsWrong();
+        aShardThatCannotStartIsNamedAndTheNodeStaysReady();
+    }
+
+    private void aShardIsAddedOnlyOnceThatIsConfirmed() {
         admin.navigate("shards");
         admin.locator("#shard-jurisdictions").fill("6502，650102");
         name("East");
@@ -78,9 +83,7 @@ class ShardsBrowserIT {
         Patiently.answered(admin, again, answer);
     }
 
-    @Test
-    @Order(2)
-    void aCaseIsWorkedThereAndAStrangerVerifiesItsReceipt() {
+    private void aCaseIsWorkedThereAndAStrangerVerifiesItsReceipt() {
         number = FiledCase.file(office, FiledCase.COMPANY);
         assertThat(number).endsWith("-EAST");
         admin.navigate("case/" + number);
@@ -106,9 +109,7 @@ class ShardsBrowserIT {
         stranger.context().close();
     }
 
-    @Test
-    @Order(3)
-    void theCaseLeadsToItsLedgerAndTheShardIsAuditedByItself() {
+    private void theCaseLeadsToItsLedgerAndTheShardIsAuditedByItself() {
         admin.locator(".case-head a").click();
         assertThat(admin.locator(".facts").first()).containsText("chancery.local/east");
         assertThat(admin.locator("a[href='ledgers/east/checkpoint']")).isVisible();
@@ -135,9 +136,7 @@ class ShardsBrowserIT {
         admin.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screens", name + "-zh-CN.png")));
     }
 
-    @Test
-    @Order(4)
-    void programsFindTheShardUnderItsName() throws Exception {
+    private void programsFindTheShardUnderItsName() throws Exception {
         Program administrator = Program.of(office, "admin");
         assertThat(administrator.json("engine-rest/engine").findValuesAsString("name"))
                 .containsExactly("main", "east");
@@ -159,9 +158,7 @@ class ShardsBrowserIT {
         assertThat(founder.get("engine-rest/engine/east/task").body()).contains("rest.role");
     }
 
-    @Test
-    @Order(5)
-    void theCommandListsAndSaysWhatIsWrong() {
+    private void theCommandListsAndSaysWhatIsWrong() {
         assertThat(CommandRun.shards(office.address(), Office.PASSWORD, "list").text())
                 .containsPattern("east .* entries: \\d+  jurisdictions: 650102, 6502");
         CommandRun refused = CommandRun.shards(office.address(), Office.PASSWORD, "add", "west", "6501");
@@ -170,9 +167,7 @@ class ShardsBrowserIT {
     }
 
     /** A file stands where its database would be made. */
-    @Test
-    @Order(6)
-    void aShardThatCannotStartIsNamedAndTheNodeStaysReady() throws Exception {
+    private void aShardThatCannotStartIsNamedAndTheNodeStaysReady() throws Exception {
         Files.createFile(data.resolve("engine/shards/west"));
         admin.navigate("cases");
         new Insistence(Duration.ofSeconds(60)).addShard(office.part(Shards.class), "west", "6531");

@@ -89,6 +89,13 @@ abstract class StagedRoom {
         office.close();
     }
 
+    /** Runs one step of a longer test with the same set-up and checks as a test of its own. */
+    void step(Runnable step) {
+        theJamGoesOn();
+        step.run();
+        nothingToMend();
+    }
+
     @BeforeEach
     void theJamGoesOn() {
         city.report(0, 1);
@@ -97,6 +104,7 @@ abstract class StagedRoom {
     @AfterEach
     void nothingToMend() {
         opened.forEach(page -> page.context().close());
+        opened.clear();
         List<String> complaints = List.copyOf(office.complaints);
         office.complaints.clear();
         assertThat(gallery.findings()).isEmpty();

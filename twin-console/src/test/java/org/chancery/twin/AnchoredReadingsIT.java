@@ -39,14 +39,10 @@ import org.chancery.testkit.TestSeed;
 import org.chancery.twin.state.Replica;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A minute of 10,000 devices on three real voters, with the engine that anchors it and the verifier that strangers have. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AnchoredReadingsIT {
 
     private static final int DEVICES = 10_000;
@@ -146,8 +142,20 @@ class AnchoredReadingsIT {
         return said.toString(StandardCharsets.UTF_8);
     }
 
+    /** The last three steps start another twin on the same ledger or stop voters, so nothing can follow them. */
     @Test
-    void theTwinHasAddedItsLedgerAsWhatItIsAndMayAddNoOther() {
+    void readingsAreAnchoredProvedAndErased() throws Exception {
+        theTwinHasAddedItsLedgerAsWhatItIsAndMayAddNoOther();
+        oneRecordOfTheMainLedgerAnchorsThemAllAndAHundredAreProved();
+        aHouseholdsReadingIsProved_untilTwoOfficersEraseIt_andThenAllOthersOfItsEntryStillAre();
+        aChangedValueFails();
+        aSecondNodeShowsAndProvesTheSame();
+        aTwinWhosePortIsTakenSaysSoAndLeavesNothingOpen();
+        peopleAreShownNoShelfButThatOfEvidence();
+        withoutAQuorumNothingShows();
+    }
+
+    private void theTwinHasAddedItsLedgerAsWhatItIsAndMayAddNoOther() {
         assertThat(records(0))
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
                 .filteredOn(record -> record.contains("\"type\":\"ledger-added\""))
@@ -158,8 +166,7 @@ class AnchoredReadingsIT {
                 .isInstanceOf(EngineException.NotPermitted.class);
     }
 
-    @Test
-    void oneRecordOfTheMainLedgerAnchorsThemAllAndAHundredAreProved() throws IOException {
+    private void oneRecordOfTheMainLedgerAnchorsThemAllAndAHundredAreProved() throws IOException {
         List<Leaf> anchors = records(before).stream()
                 .filter(leaf -> !Anchor.in(leaf.publicPart()).isEmpty())
                 .toList();
@@ -175,8 +182,7 @@ class AnchoredReadingsIT {
         }
     }
 
-    @Test
-    void aHouseholdsReadingIsProved_untilTwoOfficersEraseIt_andThenAllOthersOfItsEntryStillAre() throws IOException {
+    private void aHouseholdsReadingIsProved_untilTwoOfficersEraseIt_andThenAllOthersOfItsEntryStillAre() throws IOException {
         Instant at = READINGS.getFirst().at();
         String own =
                 leader.mirror().proof(HOME.id(), Terms.ENERGY, at).orElseThrow().text();
@@ -218,16 +224,14 @@ class AnchoredReadingsIT {
         return new Actor(person, "office", Set.of(role), Set.of());
     }
 
-    @Test
-    void aChangedValueFails() throws IOException {
+    private void aChangedValueFails() throws IOException {
         String genuine = proof(leader, READINGS.get(4711)).orElseThrow().text();
         assertThat(verified(genuine.replace("\"value\":\"", "\"value\":\"1"), 1))
                 .contains("the reading is not among those")
                 .doesNotContain("reported");
     }
 
-    @Test
-    void aSecondNodeShowsAndProvesTheSame() throws IOException {
+    private void aSecondNodeShowsAndProvesTheSame() throws IOException {
         Reading last = READINGS.getLast();
         Until.holds(
                 "it has read all",
@@ -245,9 +249,7 @@ class AnchoredReadingsIT {
         verified(proof(second, last).orElseThrow().text(), 0);
     }
 
-    @Test
-    @Order(Integer.MAX_VALUE)
-    void withoutAQuorumNothingShows() {
+    private void withoutAQuorumNothingShows() {
         quorum.stop("voter-2");
         quorum.stop("voter-3");
         Reading unheard = reading(DEVICES + 1, CLOCK.instant(), 1);
@@ -257,9 +259,7 @@ class AnchoredReadingsIT {
         assertThat(leader.mirror().now().reported(READINGS.getLast().device())).hasSize(1);
     }
 
-    @Test
-    @Order(Integer.MAX_VALUE - 2)
-    void aTwinWhosePortIsTakenSaysSoAndLeavesNothingOpen() throws IOException {
+    private void aTwinWhosePortIsTakenSaysSoAndLeavesNothingOpen() throws IOException {
         Path own = folder.resolve("refused");
         try (ServerSocket taken = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
             IntakeConfig there = new IntakeConfig(
@@ -275,9 +275,7 @@ class AnchoredReadingsIT {
         assertThat(own.resolve("history.sqlite-wal")).as("of one that is open").doesNotExist();
     }
 
-    @Test
-    @Order(Integer.MAX_VALUE - 1)
-    void peopleAreShownNoShelfButThatOfEvidence() {
+    private void peopleAreShownNoShelfButThatOfEvidence() {
         try (TwinNode twin = TwinNode.start(new TwinConfig(folder.resolve("refused"), CLOCK), engine)) {
             Mirror shown = twin.mirror(ControlRoom.TWIN);
             assertThat(shown.kept(Evidence.SHELF, "unknown")).isEmpty();

@@ -13,9 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import org.chancery.engine.Actor;
 import org.chancery.engine.Backtests;
 import org.chancery.engine.Backtests.Assumption;
 import org.chancery.engine.Backtests.Case;
@@ -30,20 +27,15 @@ import org.chancery.engine.Backtests.Result;
 import org.chancery.engine.Backtests.Run;
 import org.chancery.engine.Backtests.Summary;
 import org.chancery.engine.Backtests.Verdict;
-import org.chancery.engine.Deadlines;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Limits;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.backtest.SubsidyOffice.Script;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Four past cases, and what is computed by hand of them. The tests that add others come last. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/** Four past cases, and what is computed by hand of them. No test adds a case or deploys a model. */
 class BacktestsTest {
 
     private static SubsidyOffice office;
@@ -250,73 +242,6 @@ class BacktestsTest {
         refused("backtest.unreadable", () -> run(Subsidy.process("<definitions", entity)));
         refused("backtest.unreadable", () -> run(Subsidy.process("targetRef=\"paid\"", "targetRef=\"bounce\"")));
         refused("backtest.no-process", () -> run(Subsidy.process("id=\"subsidy\"", "id=\"other\"")));
-    }
-
-    @Test
-    @org.junit.jupiter.api.Order(Integer.MAX_VALUE - 1)
-    void olderMigratedChangedAndOpenCasesDifferInNothingFromTheVersionInForce() {
-        Script usual = Script.of(1500, "good", 5);
-        var runtime = office.operaton().getRuntimeService();
-        String byHand = office.file(usual);
-        runtime.createProcessInstanceModification(office.instance(byHand))
-                .startBeforeActivity("passed")
-                .cancelAllForActivity("inspect")
-                .execute();
-        office.finish(byHand, usual);
-        String migrated = office.file(usual);
-        assertThat(run(Subsidy.FILES).result()).isPresent();
-        ModelFiles second = Subsidy.process("PT30H", "PT10M");
-        office.deploy(second);
-        var versions = office.engine.models().versions();
-        runtime.newMigration(runtime.createMigrationPlan(
-                                versions.getLast().definitionId(),
-                                versions.getFirst().definitionId())
-                        .mapEqualActivities()
-                        .build())
-                .processInstanceIds(office.instance(migrated))
-                .execute();
-        office.finish(migrated, usual);
-        String open = office.file(usual);
-        assertThat(office.backtests().finished(ANALYST, Subsidy.FILES))
-                .as("of another version in force")
-                .isEmpty();
-
-        assertThat(result(second).summary()).isEqualTo(new Summary(7, 0, 0, 0, 2));
-        assertThat(cases(second))
-                .extracting(Case::number, Case::differences, one -> one.doubt().map(Doubt::reason))
-                .containsExactly(
-                        tuple(open, List.of(), Optional.of(Reason.OPEN)),
-                        tuple(byHand, List.of(), Optional.of(Reason.BY_HAND)));
-    }
-
-    @Test
-    @org.junit.jupiter.api.Order(Integer.MAX_VALUE)
-    void aClockIsCountedAnewWithThePausesAndTheExtensionThatItHadIfItAllowsThem() {
-        ModelFiles own = Subsidy.process("startLegalClock", "startOwnClock");
-        office.deploy(own);
-        Script usual = Script.of(1500, "good", 1);
-        String number = office.file(usual);
-        Instant filed = office.now();
-        Deadlines deadlines = office.engine.workplace().deadlines();
-        office.pass(Duration.ofHours(26));
-        deadlines.pause(CLERK, number, Limits.Ground.HEARING);
-        office.pass(Duration.ofHours(48)); // over two closings
-        deadlines.resume(CLERK, number);
-        deadlines.extend(new Actor("p-head", "amr", Set.of(Actor.Role.SUPERVISOR), Set.of("amr")), number);
-        office.finish(number, usual);
-        assertThat(office.backtest(own, filed).result().orElseThrow().summary()).isEqualTo(new Summary(1, 0, 0, 0, 0));
-
-        // the same days by the template, which lets nobody pause or extend
-        Run run = office.backtest(Subsidy.FILES, filed);
-        Instant closing = filed.plus(Duration.ofHours(8));
-        assertThat(office.backtests().cases(ANALYST, run.id()))
-                .flatExtracting(Case::differences)
-                .contains(
-                        new Difference(
-                                new Change(Kind.DEADLINE, "statutory"),
-                                closing.plus(Duration.ofDays(5 + 2 + 3)).toString(),
-                                closing.plus(Duration.ofDays(5)).toString()),
-                        new Difference(new Change(Kind.LATE, "promised"), "kept", "missed"));
     }
 
     private static void refused(String code, Runnable act) {

@@ -16,15 +16,22 @@ import org.chancery.engine.Deadlines.Limit;
 import org.chancery.engine.Deadlines.State;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Limits.Ground;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Who pauses, resumes and extends the clock of P01, and what moves with it. */
 class EstClockIT extends OnAClockedOffice {
 
+    /** The steps share one node and its clock, which only moves forward. */
     @Test
-    @Order(1)
-    void tasksAndTimersMoveWithTheClock() {
+    void clocksArePausedResumedAndExtended() throws Exception {
+        tasksAndTimersMoveWithTheClock();
+        nobodyElseActsOnTheClockAndNobodyWithoutAGround();
+        ofTwoWhoPauseAtOnceOneDoes();
+        tasksThatOpenWhileSomebodyPausesGetTheNewDate();
+        aCaseFromBeforeThereWereClocksGetsOneAndKeepsItsDates();
+    }
+
+    private void tasksAndTimersMoveWithTheClock() {
         String number = file("03-09 09:00");
         dated(number, "03-10 18:00", "03-12 18:00");
         clock.move(at("03-10 10:00"));
@@ -47,9 +54,7 @@ class EstClockIT extends OnAClockedOffice {
         assertThat(told(number, "clock-paused")).isEqualTo(2);
     }
 
-    @Test
-    @Order(2)
-    void nobodyElseActsOnTheClockAndNobodyWithoutAGround() {
+    private void nobodyElseActsOnTheClockAndNobodyWithoutAGround() {
         String number = file("03-13 09:00");
         refused("clock.other-office", () -> deadlines().pause(FOUNDER, number, Ground.HEARING));
         refused(
@@ -75,9 +80,7 @@ class EstClockIT extends OnAClockedOffice {
         refused("clock.over", () -> deadlines().extend(HEAD, other));
     }
 
-    @Test
-    @Order(3)
-    void ofTwoWhoPauseAtOnceOneDoes() throws Exception {
+    private void ofTwoWhoPauseAtOnceOneDoes() throws Exception {
         String number = file("03-19 09:00");
         assertThat(race(
                         () -> deadlines().pause(LI, number, Ground.HEARING),
@@ -86,9 +89,7 @@ class EstClockIT extends OnAClockedOffice {
         assertThat(told(number, "clock-paused")).isEqualTo(1);
     }
 
-    @Test
-    @Order(4)
-    void tasksThatOpenWhileSomebodyPausesGetTheNewDate() throws Exception {
+    private void tasksThatOpenWhileSomebodyPausesGetTheNewDate() throws Exception {
         for (int round = 0; round < 3; round++) {
             String number = file("03-19 10:00");
             String register = task(LI, number).id();
@@ -102,9 +103,7 @@ class EstClockIT extends OnAClockedOffice {
         }
     }
 
-    @Test
-    @Order(5)
-    void aCaseFromBeforeThereWereClocksGetsOneAndKeepsItsDates() throws InterruptedException {
+    private void aCaseFromBeforeThereWereClocksGetsOneAndKeepsItsDates() throws InterruptedException {
         asAtFirst = true;
         String late = file("03-20 09:00");
         String number = file("03-23 09:00");

@@ -20,16 +20,24 @@ import org.chancery.engine.Operations;
 import org.chancery.engine.Statistics;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casefile.Transactions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /** What the cases of P01 wait for, and what supervisors are told of those that are late. */
 class EstLatenessIT extends OnAClockedOffice {
 
+    /** The steps share one node and its clock, which only moves forward. */
     @Test
-    @Order(1)
-    void aCaseSaysWhatItWaitsForAndSupervisorsSeeWhatIsLate() {
+    void lateCasesAreListedAndEscalated() throws Exception {
+        aCaseSaysWhatItWaitsForAndSupervisorsSeeWhatIsLate();
+        eachLimitIsEscalatedOnceWhoeverLeadsAndAPauseEndsByItself();
+        aPositionConfinesTheListsAndTheActsOnAClock();
+        aPauseDoesNotHideThatACaseIsLate();
+        aSupervisorOfAnotherDistrictHasNoneOfTheseCasesInTheirLists();
+        aClockThatCannotBeReadKeepsNoOtherFromBeingEscalated();
+    }
+
+    private void aCaseSaysWhatItWaitsForAndSupervisorsSeeWhatIsLate() {
         String first = file("03-02 09:00");
         String second = file("03-02 09:05");
         String third = file("03-02 09:10");
@@ -75,9 +83,7 @@ class EstLatenessIT extends OnAClockedOffice {
         refused("clock.none", () -> deadlines().resume(LI, third));
     }
 
-    @Test
-    @Order(2)
-    void eachLimitIsEscalatedOnceWhoeverLeadsAndAPauseEndsByItself() throws InterruptedException {
+    private void eachLimitIsEscalatedOnceWhoeverLeadsAndAPauseEndsByItself() throws InterruptedException {
         String late = file("03-23 09:00");
         String paused = file("03-23 09:00");
         PATIENT.act(() -> deadlines().pause(LI, paused, Ground.INSPECTION)); // until Monday 30 March at most
@@ -96,9 +102,7 @@ class EstLatenessIT extends OnAClockedOffice {
         dated(paused, "03-31 18:00", "04-02 18:00");
     }
 
-    @Test
-    @Order(3)
-    void aPositionConfinesTheListsAndTheActsOnAClock() {
+    private void aPositionConfinesTheListsAndTheActsOnAClock() {
         String number = file("04-01 09:00"); // in 650102
         clock.move(at("04-02 18:01"));
         Actor admin = of("p-admin", "city", Role.ADMINISTRATOR);
@@ -128,9 +132,7 @@ class EstLatenessIT extends OnAClockedOffice {
         PATIENT.act(() -> deadlines().extend(chief, number));
     }
 
-    @Test
-    @Order(4)
-    void aPauseDoesNotHideThatACaseIsLate() {
+    private void aPauseDoesNotHideThatACaseIsLate() {
         String number = file("04-07 09:00");
         clock.move(at("04-09 10:00"));
         long late = countedLate();
@@ -144,9 +146,7 @@ class EstLatenessIT extends OnAClockedOffice {
                 .containsExactly(Inboxes.Urgency.OVERDUE);
     }
 
-    @Test
-    @Order(5)
-    void aSupervisorOfAnotherDistrictHasNoneOfTheseCasesInTheirLists() {
+    private void aSupervisorOfAnotherDistrictHasNoneOfTheseCasesInTheirLists() {
         String number = file("04-13 09:00");
         clock.move(at("04-15 10:00"));
         Actor near = headOf("6501");
@@ -160,9 +160,7 @@ class EstLatenessIT extends OnAClockedOffice {
                 .contains(number);
     }
 
-    @Test
-    @Order(6)
-    void aClockThatCannotBeReadKeepsNoOtherFromBeingEscalated() throws InterruptedException {
+    private void aClockThatCannotBeReadKeepsNoOtherFromBeingEscalated() throws InterruptedException {
         String broken = file("04-16 09:00");
         String late = file("04-16 09:00");
         Transactions transactions = new Transactions(

@@ -38,12 +38,9 @@ import org.chancery.processes.scenario.MovableClock;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** P01 on a real node. Time only goes forward, so the tests of a class follow each other from March 2026 on. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/** P01 on a real node. Time only goes forward, so each subclass is one test whose steps start in March 2026. */
 abstract class OnAClockedOffice {
 
     static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
