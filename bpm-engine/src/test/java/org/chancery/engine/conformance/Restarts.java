@@ -141,6 +141,7 @@ final class Restarts {
         private List<Path> kept() throws IOException {
             try (Stream<Path> all = Files.walk(own)) {
                 return all.filter(file -> file.getParent().endsWith("judge") && Files.isRegularFile(file))
+                        .sorted()
                         .toList();
             }
         }

@@ -291,7 +291,7 @@ class MirroredLogIT {
         return new Checkpoint(truth.origin(), truth.head(), truth.signedAt(), note);
     }
 
-    private static byte[] flipped(byte[] truth) {
+    private byte[] flipped(byte[] truth) {
         byte[] altered = truth.clone();
         altered[random.nextInt(altered.length)] ^= (byte) (1 << random.nextInt(8));
         return altered;
@@ -304,7 +304,7 @@ class MirroredLogIT {
     }
 
     private static void refused(String why, LyingLedger.Lie lie) throws Exception {
-        assertRefused(why, witnesses(), temp.resolve("lied-to-" + random.nextLong(Long.MAX_VALUE)), lie);
+        assertRefused(why, witnesses(), temp.resolve("lied-to-" + UUID.randomUUID()), lie);
     }
 
     private static void assertRefused(String why, List<String> witnesses, Path folder, LyingLedger.Lie lie)
