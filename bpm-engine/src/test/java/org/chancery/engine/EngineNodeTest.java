@@ -13,7 +13,6 @@ import static org.chancery.engine.casework.BareEngine.FOUNDER;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -81,11 +80,8 @@ class EngineNodeTest {
             String task = task(engine, number);
             long head = node.ledger.head().size();
             node.ledger.quorum(false);
-            try (MachineTime time = new MachineTime()) {
-                assertThatThrownBy(() -> engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant")))
-                        .isInstanceOf(EngineException.NoQuorum.class);
-                assertThat(time.elapsed()).isLessThan(Duration.ofSeconds(5));
-            }
+            assertThatThrownBy(() -> engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant")))
+                    .isInstanceOf(EngineException.NoQuorum.class);
             assertThat(engine.availability()).isEqualTo(Availability.NO_QUORUM);
             assertThat(engine.tasks().open(AMR_LI, task).task().caseNumber()).isEqualTo(number);
             assertThat(node.ledger.head().size()).isEqualTo(head);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -52,7 +51,7 @@ class GroupLifeIT {
     }
 
     @Test
-    void withoutAQuorumAnAppendIsRefusedSoonAndChangesNothingAndTheGroupRecoversByItself() {
+    void withoutAQuorumAnAppendIsRefusedBeforeItIsProposedAndChangesNothingAndTheGroupRecoversByItself() {
         try (LocalGroup group = Records.start(data, 1_000)) {
             Ledger ledger = group.ledger();
             Records.appendSurely(ledger);
@@ -61,10 +60,10 @@ class GroupLifeIT {
             group.stop("voter-2");
             group.stop("voter-3");
 
-            long begin = System.nanoTime();
+            // These reasons come from the check before the proposal; an append that times out gives another.
             assertThatThrownBy(() -> ledger.append(Records.of(UUID.randomUUID()), term))
-                    .isInstanceOf(LedgerException.NoQuorum.class);
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(5));
+                    .isInstanceOf(LedgerException.NoQuorum.class)
+                    .hasMessageMatching(".*(1 of 3 voters answer|this voter does not lead the group).*");
             assertThat(ledger.head()).isEqualTo(before);
             assertThat(ledger.status().quorum()).isFalse();
             assertThat(ledger.status().peers())

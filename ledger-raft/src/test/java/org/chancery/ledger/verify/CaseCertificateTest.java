@@ -3,10 +3,11 @@ package org.chancery.ledger.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,9 +182,11 @@ class CaseCertificateTest {
         }
         CaseCertificateNote note =
                 sign(court, NOON, json("recorded", 10, 9, deviations.toString(), recorded.toString()));
-        assertTimeout(
-                Duration.ofSeconds(20),
-                () -> assertThat(one.on("Jx0Q", 9, List.of(note)).isSealed()).isTrue());
+        // Guards against quadratic matching. CPU time, unlike elapsed time, does not grow while other processes run.
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadCpuTime();
+        assertThat(one.on("Jx0Q", 9, List.of(note)).isSealed()).isTrue();
+        assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - before)).isLessThan(Duration.ofSeconds(20));
     }
 
     @Test

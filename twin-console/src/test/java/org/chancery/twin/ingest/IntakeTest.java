@@ -20,6 +20,10 @@ import static org.chancery.twin.ingest.Site.await;
 import static org.chancery.twin.ingest.Site.publish;
 
 import com.hivemq.client.mqtt.mqtt5.Mqtt5AsyncClient;
+import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5DisconnectException;
+import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5SubAckException;
+import com.hivemq.client.mqtt.mqtt5.message.disconnect.Mqtt5DisconnectReasonCode;
+import com.hivemq.client.mqtt.mqtt5.message.subscribe.suback.Mqtt5SubAckReasonCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -134,11 +138,20 @@ class IntakeTest {
             assertThatThrownBy(() ->
                             device.subscribeWith().topicFilter(filter).send().join())
                     .as(filter)
-                    .isNotNull();
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            Mqtt5SubAckException.class,
+                            refusal -> assertThat(refusal.getMqttMessage().getReasonCodes())
+                                    .containsExactly(Mqtt5SubAckReasonCode.UNSPECIFIED_ERROR));
         }
         publish(device, A, site.occupancy(B, 1, 10)).join();
-        assertThatThrownBy(
-                () -> publish(site.connect(C), B, site.occupancy(B, 1, 10)).join());
+        Mqtt5AsyncClient impostor = site.connect(C);
+        assertThatThrownBy(() -> publish(impostor, B, site.occupancy(B, 1, 10)).join())
+                .rootCause()
+                .isInstanceOfSatisfying(
+                        Mqtt5DisconnectException.class,
+                        refusal -> assertThat(refusal.getMqttMessage().getReasonCode())
+                                .isEqualTo(Mqtt5DisconnectReasonCode.NOT_AUTHORIZED));
 
         await("three are told", () -> site.faults().size() == 3);
         assertThat(site.faults())
