@@ -55,6 +55,9 @@ final class MemoryLedger implements Ledger {
             throw new LedgerException.TooLarge("private", entry.privatePart().length, MAX_PRIVATE_BYTES);
         }
         return byId.computeIfAbsent(entry.id(), id -> {
+            if (term != TERM) {
+                throw new LedgerException.StaleTerm(term, TERM);
+            }
             leaves.add(new Leaf(leaves.size(), TERM, id, entry.publicPart(), entry.privatePart()));
             bytes += entry.publicPart().length + entry.privatePart().length;
             return new Committed(id, leaves.size() - 1L, TERM);
@@ -83,7 +86,8 @@ final class MemoryLedger implements Ledger {
 
     @Override
     public List<Leaf> leaves(long from, long to) {
-        return List.copyOf(leaves.subList((int) from, (int) Math.min(Math.min(to, from + AT_A_TIME), leaves.size())));
+        long end = Math.min(Math.min(to, from + AT_A_TIME), leaves.size());
+        return from >= end ? List.of() : List.copyOf(leaves.subList((int) from, (int) end));
     }
 
     /** Followers hear of what others append, and there are no others. */
