@@ -63,6 +63,8 @@
               <includes>
                 <include>org/chancery/ledger/verify/KeyOrders*.class</include>
                 <include>org/chancery/ledger/TrialPorts.class</include>
+                <include>org/chancery/ledger/*LedgerContractTest.class</include>
+                <include>org/chancery/ledger/log/NaiveTree.class</include>
               </includes>
             </configuration>
           </execution>

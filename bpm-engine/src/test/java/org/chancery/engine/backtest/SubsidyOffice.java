@@ -130,7 +130,7 @@ final class SubsidyOffice implements AutoCloseable {
 
     PrivatePart opened(Leaf leaf) {
         try (Connection connection = pastTheGate()) {
-            return PrivatePart.decode(leaf.privatePart(), Schema.load(connection));
+            return PrivatePart.decode(ledger.cipher().open(leaf.id(), leaf.privatePart()), Schema.load(connection));
         } catch (SQLException e) {
             throw new AssertionError(e);
         }

@@ -20,6 +20,7 @@ import org.chancery.engine.identity.Trace;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.ledger.Committed;
 import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,9 +72,13 @@ class TraceTest {
                                 + RecordId.text(told.get(i).id()));
             }
             assertThat(made)
-                    .extracting(leaf -> new String(leaf.publicPart()) + new String(leaf.privatePart()))
+                    .extracting(leaf -> new String(leaf.publicPart()) + new String(privateBytes(ledger, leaf)))
                     .noneMatch(record -> record.contains(TRACE));
         }
+    }
+
+    private static byte[] privateBytes(Ledger ledger, Leaf leaf) {
+        return leaf.privatePart().length == 0 ? new byte[0] : ledger.cipher().open(leaf.id(), leaf.privatePart());
     }
 
     /** The asked node answers on a thread of its own, as over the network. */

@@ -31,14 +31,15 @@ import org.chancery.ledger.Members;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SideLedgers;
 import org.chancery.ledger.Witnesses;
+import org.chancery.ledger.log.TreeProofs;
 import org.chancery.ledger.verify.CheckpointNote;
-import org.chancery.ledger.verify.Rfc6962;
+import org.chancery.ledger.verify.MerkleFrontier;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * A ledger of one member in memory, faithful to the contract of {@link Ledger} in order, ids, terms and who is told of
- * which leaf; its failures can be switched on.
+ * A single-member ledger in memory whose failures can be switched on. It passes the same contract test as the Raft ledger
+ * but serves no tiles. All instances share one data key, so leaves can be copied between them.
  */
 public final class InMemoryLedger implements Ledger {
 
@@ -55,6 +56,9 @@ public final class InMemoryLedger implements Ledger {
 
     private final KeyPair pair = pair();
     private final List<Leaf> leaves = new ArrayList<>();
+    private final MerkleFrontier tree = new MerkleFrontier();
+    private final TreeProofs proofs = new TreeProofs(this::tileHash);
+    private Head head = tree.head();
     private final Map<UUID, Committed> byId = new HashMap<>();
     private final List<Follower> followers = new ArrayList<>();
     private final AtomicInteger faultsLeft = new AtomicInteger();
@@ -158,6 +162,9 @@ public final class InMemoryLedger implements Ledger {
         if (entry.publicPart().length > MAX_PUBLIC_BYTES) {
             throw new LedgerException.TooLarge("public", entry.publicPart().length, MAX_PUBLIC_BYTES);
         }
+        if (entry.privatePart().length > MAX_PRIVATE_BYTES) {
+            throw new LedgerException.TooLarge("private", entry.privatePart().length, MAX_PRIVATE_BYTES);
+        }
         if (!quorum) {
             throw new LedgerException.NoQuorum("switched off");
         }
@@ -178,8 +185,7 @@ public final class InMemoryLedger implements Ledger {
                 throw new LedgerException.StaleTerm(decidedIn, term);
             }
             leaf = new Leaf(leaves.size(), term, entry.id(), entry.publicPart(), entry.privatePart());
-            leaves.add(leaf);
-            byId.put(entry.id(), new Committed(entry.id(), leaf.index(), term));
+            add(leaf);
             if (now == Fault.LOST_ANSWER) {
                 followers.forEach(follower -> follower.committed(leaf));
             }
@@ -188,14 +194,21 @@ public final class InMemoryLedger implements Ledger {
             throw new LedgerException.UnknownOutcome(entry.id(), null);
         }
         afterCommit.accept(leaf);
-        return byId.get(entry.id());
+        return new Committed(leaf.id(), leaf.index(), leaf.term());
     }
 
     /** As a follower gets the next leaf from its leader. */
     public synchronized void copy(Leaf leaf) {
+        add(leaf);
+        followers.forEach(follower -> follower.committed(leaf));
+    }
+
+    /** Updates the root with O(log n) hashes, so that {@link #head} computes nothing. */
+    private void add(Leaf leaf) {
         leaves.add(leaf);
         byId.put(leaf.id(), new Committed(leaf.id(), leaf.index(), leaf.term()));
-        followers.forEach(follower -> follower.committed(leaf));
+        tree.add(leaf.publicPart());
+        head = tree.head();
     }
 
     /** How often anybody asked in which term to write: a gate's keeper does so each time it looks. */
@@ -216,17 +229,17 @@ public final class InMemoryLedger implements Ledger {
 
     @Override
     public synchronized Head head() {
-        return new Head(leaves.size(), new Hash(new byte[Hash.LENGTH]));
+        return head;
     }
 
     @Override
     public byte[] tile(int level, long index, int width) {
-        throw new UnsupportedOperationException("no tree here");
+        throw new UnsupportedOperationException("no tiles here");
     }
 
     @Override
     public byte[] entries(long index, int width) {
-        throw new UnsupportedOperationException("no tree here");
+        throw new UnsupportedOperationException("no tiles here");
     }
 
     @Override
@@ -236,7 +249,8 @@ public final class InMemoryLedger implements Ledger {
 
     @Override
     public synchronized List<Leaf> leaves(long from, long to) {
-        return List.copyOf(leaves.subList((int) from, (int) Math.min(Math.min(to, from + 1000), leaves.size())));
+        long end = Math.min(Math.min(to, from + 1000), leaves.size());
+        return from >= end ? List.of() : List.copyOf(leaves.subList((int) from, (int) end));
     }
 
     @Override
@@ -254,7 +268,7 @@ public final class InMemoryLedger implements Ledger {
 
             @Override
             public byte[] seal(UUID recordId, byte[] plain) {
-                return plain.clone();
+                return TestEncryption.seal(recordId, plain);
             }
 
             @Override
@@ -264,7 +278,7 @@ public final class InMemoryLedger implements Ledger {
 
             @Override
             public byte[] open(UUID recordId, byte[] sealed) {
-                return sealed.clone();
+                return TestEncryption.open(recordId, sealed);
             }
         };
     }
@@ -281,13 +295,13 @@ public final class InMemoryLedger implements Ledger {
     }
 
     @Override
-    public List<Hash> inclusionProof(long index, long size) {
-        throw new UnsupportedOperationException("no tree here");
+    public synchronized List<Hash> inclusionProof(long index, long size) {
+        return proofs.inclusion(index, size);
     }
 
     @Override
-    public List<Hash> consistencyProof(long from, long to) {
-        throw new UnsupportedOperationException("no tree here");
+    public synchronized List<Hash> consistencyProof(long from, long to) {
+        return proofs.consistency(from, to);
     }
 
     @Override
@@ -296,8 +310,11 @@ public final class InMemoryLedger implements Ledger {
     }
 
     @Override
-    public Checkpoint checkpoint() {
-        throw new UnsupportedOperationException("no tree here");
+    public synchronized Checkpoint checkpoint() {
+        String text = CheckpointNote.text("test", head, Instant.EPOCH);
+        SignedNote note =
+                new SignedNote(text, List.of(new SignedNote.Signature("test", logKey().keyId(), signature(text))));
+        return new Checkpoint("test", head, Instant.EPOCH, note.render());
     }
 
     @Override
@@ -307,45 +324,22 @@ public final class InMemoryLedger implements Ledger {
 
     @Override
     public synchronized Receipt receipt(long index) {
-        List<Hash> hashes = leaves.stream()
-                .map(leaf -> new Hash(Rfc6962.leaf(leaf.publicPart())))
-                .toList();
-        Head head = new Head(hashes.size(), root(hashes));
-        SignedNote note = new SignedNote(CheckpointNote.text("test", head, Instant.EPOCH), List.of());
-        note = new SignedNote(
-                note.text(), List.of(new SignedNote.Signature("test", logKey().keyId(), signature(note.text()))));
         String record = new String(leaves.get((int) index).publicPart(), StandardCharsets.UTF_8);
         StringBuilder proof = new StringBuilder();
-        path((int) index, hashes).forEach(hash -> proof.append(hash.base64()).append('\n'));
+        inclusionProof(index, head.size()).forEach(hash -> proof.append(hash.base64()).append('\n'));
         return new Receipt(
                 index,
                 "chancery receipt v2\n" + record + "\n\nc2sp.org/tlog-proof@v1\nindex " + index + "\n" + proof + "\n"
-                        + note.render());
+                        + checkpoint().note());
     }
 
-    /** RFC 9162 §2.1.1. */
-    private static Hash root(List<Hash> hashes) {
-        if (hashes.size() == 1) {
-            return hashes.getFirst();
-        }
-        int left = Integer.highestOneBit(hashes.size() - 1);
-        byte[] node = Rfc6962.node(
-                root(hashes.subList(0, left)).bytes(),
-                root(hashes.subList(left, hashes.size())).bytes());
-        return new Hash(node);
-    }
-
-    /** RFC 9162 §2.1.3.1. */
-    private static List<Hash> path(int index, List<Hash> hashes) {
-        if (hashes.size() == 1) {
-            return new ArrayList<>();
-        }
-        int left = Integer.highestOneBit(hashes.size() - 1);
-        List<Hash> before = hashes.subList(0, left);
-        List<Hash> behind = hashes.subList(left, hashes.size());
-        List<Hash> path = index < left ? path(index, before) : path(index - left, behind);
-        path.add(root(index < left ? behind : before));
-        return path;
+    /** The root of the complete subtree of 256^level leaves at this position. */
+    private byte[] tileHash(int level, long position) {
+        int width = (int) Math.pow(WIDTH, level);
+        MerkleFrontier subtree = new MerkleFrontier();
+        leaves.subList((int) position * width, (int) (position + 1) * width)
+                .forEach(leaf -> subtree.add(leaf.publicPart()));
+        return subtree.head().root().bytes();
     }
 
     /** What verifies this ledger's receipts. */

@@ -1,0 +1,65 @@
+package org.chancery.ledger.raft;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.chancery.ledger.Entry;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.VerifiableLedgerContractTest;
+import org.chancery.ledger.verify.MalformedTextException;
+import org.chancery.ledger.verify.VerifierKey;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The ledger contract on one Raft group with a single voter, shared by all tests. */
+class VoterLedgerContractIT extends VerifiableLedgerContractTest {
+
+    private static LocalGroup group;
+
+    @BeforeAll
+    static void start(@TempDir Path data) {
+        group = LocalGroup.start(new QuorumConfig("chancery.test/main", data, List.of(0), Duration.ofMinutes(1), 0));
+    }
+
+    @AfterAll
+    static void stop() {
+        group.close();
+    }
+
+    @BeforeEach
+    void awaitLeader() {
+        Records.awaitTerm(ledger());
+    }
+
+    @Override
+    protected Ledger ledger() {
+        return group.ledger();
+    }
+
+    @Override
+    protected VerifierKey logKey() throws MalformedTextException {
+        return VerifierKey.parse(group.verifierKey());
+    }
+
+    @Override
+    protected void commitElsewhere(Entry entry) throws IOException {
+        VoterSlot slot = group.slot("voter-1");
+        // A leader only proposes what a caller asked for, so act as one who has given up waiting.
+        slot.delivery()
+                .await(entry.id(), new AtomicBoolean())
+                .refuse(new LedgerException.UnknownOutcome(entry.id(), null));
+        Voter voter = slot.required().voter();
+        voter.submit(
+                        voter.membership().ledgerGroup(),
+                        new Proposal(term(), entry).encode(),
+                        RaftClientRequest.writeRequestType())
+                .join();
+    }
+}
