@@ -13,15 +13,10 @@ import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.Terms;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens each panel of the operations room in both languages, and saves screenshots in {@code target/screens}. */
-@TestMethodOrder(MethodOrderer.MethodName.class)
 class CityPicturesIT extends StagedRoom {
 
     /** Each look in one light; between them the languages have both. */
@@ -54,9 +49,17 @@ class CityPicturesIT extends StagedRoom {
         city.room().alerts().escalate(colleague, jam.id(), "K3 +12 min, K7 +15 min");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"en", "zh-CN"})
-    void laptopPhoneAndWall(String language) {
+    /** The last step advances the clock by two hours, which ends all sessions. */
+    @Test
+    void takePictures() {
+        List<String> languages = List.of("en", "zh-CN");
+        languages.forEach(language -> step(() -> laptopPhoneAndWall(language)));
+        languages.forEach(language -> step(() -> panelsAndThePast(language)));
+        languages.forEach(language -> step(() -> signature(language)));
+        step(this::signatureThatIsOverdue);
+    }
+
+    private void laptopPhoneAndWall(String language) {
         Page page = person("city", language);
         for (List<Integer> size : List.of(List.of(1280, 800), List.of(390, 1600), List.of(3840, 2160))) {
             page.setViewportSize(size.get(0), size.get(1));
@@ -70,9 +73,7 @@ class CityPicturesIT extends StagedRoom {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"en", "zh-CN"})
-    void panelsAndThePast(String language) {
+    private void panelsAndThePast(String language) {
         Page page = person("city", language);
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(LIGHTS.get(language)));
         page.locator("[data-alert='" + jam.id() + "']").click();
@@ -107,9 +108,7 @@ class CityPicturesIT extends StagedRoom {
         gallery.look(page, "city-table", language);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"en", "zh-CN"})
-    void signature(String language) {
+    private void signature(String language) {
         Page page = person("environment", language);
         page.locator(".task-name").click();
         page.locator(".holding button").waitFor();
@@ -120,8 +119,7 @@ class CityPicturesIT extends StagedRoom {
         gallery.look(page, "city-signature", language);
     }
 
-    @Test
-    void signatureThatIsOverdue() { // last by its name, for log-ins end
+    private void signatureThatIsOverdue() {
         city.pass(Duration.ofHours(2));
         city.report(0, 1);
         Page officer = person("environment", "zh-CN");

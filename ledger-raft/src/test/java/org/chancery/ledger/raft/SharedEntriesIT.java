@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.testkit.Suite;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,9 +36,7 @@ class SharedEntriesIT {
 
     @Test
     void whoGivesUpSpoilsNothingForThoseWhoShareItsEntry() throws Exception {
-        long seed = Long.getLong("chancery.seed", System.nanoTime());
-        System.out.println("SharedEntriesIT seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         try (LocalGroup group = Records.start(data, 1_000)) {
             Records.awaitTerm(group.ledger());
             long before = applied(group);

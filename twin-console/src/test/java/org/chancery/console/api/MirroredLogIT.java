@@ -30,6 +30,7 @@ import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.log.LogKey;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.TestSeed;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -59,8 +60,8 @@ class MirroredLogIT {
     @TempDir
     private static Path temp;
 
-    private static final long seed = Long.getLong("chancery.seed", System.nanoTime());
-    private static final Random random = new Random(seed);
+    private static final long seed = TestSeed.get();
+    private final Random random = new Random(seed);
     private static GoMirror go;
     private static Quorum quorum;
     private static LyingLedger server;
@@ -71,7 +72,6 @@ class MirroredLogIT {
 
     @BeforeAll
     static void serve() throws Exception {
-        System.out.println("MirroredLogIT seed " + seed + " (repeat with -Dchancery.seed=" + seed + ")");
         go = GoMirror.build(temp);
         QuorumConfig config = QuorumConfig.singleMachine(ORIGIN, temp.resolve("data"));
         Quorum.start(config).close(); // makes the keys
@@ -294,7 +294,7 @@ class MirroredLogIT {
         return new Checkpoint(truth.origin(), truth.head(), truth.signedAt(), note);
     }
 
-    private static byte[] flipped(byte[] truth) {
+    private byte[] flipped(byte[] truth) {
         byte[] altered = truth.clone();
         altered[random.nextInt(altered.length)] ^= (byte) (1 << random.nextInt(8));
         return altered;
@@ -307,7 +307,7 @@ class MirroredLogIT {
     }
 
     private static void refused(String why, LyingLedger.Lie lie) throws Exception {
-        assertRefused(why, witnesses(), temp.resolve("lied-to-" + random.nextLong(Long.MAX_VALUE)), lie);
+        assertRefused(why, witnesses(), temp.resolve("lied-to-" + UUID.randomUUID()), lie);
     }
 
     private static void assertRefused(String why, List<String> witnesses, Path folder, LyingLedger.Lie lie)

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.ledger.CasePage;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.TestSeed;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -125,7 +126,7 @@ class ForgerIT {
     /** Every answer is that of the command line. */
     @Test
     void noForgedCertificateSealsACaseWithOrWithoutWebCrypto() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         ForgedCertificates forged = new ForgedCertificates(folder, forger, seed);
         List<byte[]> bases = forged.bases();
         Map<String, Object> work = Map.of(
@@ -147,7 +148,7 @@ class ForgerIT {
                         .isEqualTo(forged.word(forgery.file()))
                         .isNotEqualTo("sealed");
             }
-            System.out.println("ForgerIT: seed " + seed + ", " + forged.all().size() + " certificates at " + host
+            System.out.println("ForgerIT: " + forged.all().size() + " certificates at " + host
                     + ", each answered as by the command line, none sealed");
         }
     }
@@ -227,7 +228,7 @@ class ForgerIT {
 
     @Test
     void noForgeryIsValidWithOrWithoutWebCrypto() throws Exception {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         try (GenuineCase genuine = new GenuineCase(folder)) {
             Forgeries forgeries = new Forgeries(genuine, forger, seed);
             List<byte[]> bases = forgeries.bases();
@@ -241,8 +242,7 @@ class ForgerIT {
                                     .toList());
             for (String host : List.of("plain.test", "secure.test")) {
                 Map<?, ?> found = browser.ask(host, RUN, work);
-                System.out.println("ForgerIT: seed " + seed + ", "
-                        + forgeries.all().size() + " forgeries at " + host
+                System.out.println("ForgerIT: " + forgeries.all().size() + " forgeries at " + host
                         + " in " + found.get("millis") + " ms, computed by " + found.get("computed") + ", accepted: "
                         + found.get("accepted"));
                 assertThat(found.get("secure")).isEqualTo(host.equals("secure.test"));
