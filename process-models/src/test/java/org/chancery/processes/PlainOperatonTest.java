@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.chancery.processes.est.EstService;
 import org.chancery.processes.evl.EvlService;
 import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class PlainOperatonTest {
         plain.setJdbcUrl("jdbc:h2:mem:plain");
         plain.setBeans(beans);
         engine = plain.buildProcessEngine();
-        LegalClock legal = LegalClock.china();
+        LegalClock legal = TestCalendar.legalClock();
         Stream.of(
                         Starter.files("stall", "Stall", "amr").resources(),
                         EstService.bundle(legal).resources(),

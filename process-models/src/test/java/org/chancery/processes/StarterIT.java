@@ -29,6 +29,7 @@ import org.chancery.processes.est.EstChecks;
 import org.chancery.processes.est.EstService;
 import org.chancery.processes.evl.EvlService;
 import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +46,7 @@ class StarterIT {
     void itPassesTheChecksAsTheShippedOnesDoAndRunsLawfully(@TempDir Path data) {
         Clock monday =
                 Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse("2026-11-23T01:00:00Z")));
-        LegalClock legal = LegalClock.china();
+        LegalClock legal = TestCalendar.legalClock();
         List<ServiceBundle> shipped = List.of(EstService.bundle(legal), EvlService.bundle(legal));
         EngineConfig config = new EngineConfig(
                 "node", TrialDatabase.in(data.resolve("node")), monday, shipped, EstChecks.all(monday, legal), false);

@@ -26,7 +26,7 @@ class HolidayCalendarTest {
     private Path folder;
 
     private HolidayCalendar own() {
-        return HolidayCalendar.china().with(folder, file -> true);
+        return TestCalendar.calendar().with(folder, file -> true);
     }
 
     @Test
@@ -46,7 +46,7 @@ class HolidayCalendarTest {
         assertThat(due.day()).isEqualTo(LocalDate.of(2027, 1, 2));
         assertThat(due.provisional()).isFalse();
         assertThat(own().isProvisional(LocalDate.of(2026, 1, 1)))
-                .as("other years stay as shipped")
+                .as("other years are unchanged")
                 .isFalse();
     }
 
@@ -114,7 +114,7 @@ class HolidayCalendarTest {
     @Test
     void aFolderThatIsNotThereIsNamed() {
         Path missing = folder.resolve("missing");
-        assertThatThrownBy(() -> HolidayCalendar.china().with(missing, file -> true))
+        assertThatThrownBy(() -> TestCalendar.calendar().with(missing, file -> true))
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining(missing.toString());
     }

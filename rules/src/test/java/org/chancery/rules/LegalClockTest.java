@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LegalClockTest {
 
-    private final LegalClock clock = LegalClock.china();
+    private final LegalClock clock = TestCalendar.legalClock();
 
     private static Instant shanghai(String local) {
         return LocalDateTime.parse(local).atZone(LegalClock.SHANGHAI).toInstant();
@@ -47,7 +47,7 @@ class LegalClockTest {
         Deadline due = clock.workingDays(shanghai("2026-11-23T09:00"), 1);
         assertThat(due.at()).isEqualTo(Instant.parse("2026-11-24T10:00:00Z"));
         assertThat(due.provisional()).isFalse();
-        LegalClock urumqi = new LegalClock(HolidayCalendar.china(), ZoneId.of("Asia/Urumqi"), LocalTime.of(17, 30));
+        LegalClock urumqi = new LegalClock(TestCalendar.calendar(), ZoneId.of("Asia/Urumqi"), LocalTime.of(17, 30));
         assertThat(urumqi.workingDays(shanghai("2026-11-23T09:00"), 1).at())
                 .isEqualTo(Instant.parse("2026-11-24T11:30:00Z"));
     }
@@ -56,7 +56,7 @@ class LegalClockTest {
     void theZoneDecidesWhichDayItIs() {
         Instant lateSundayInUtc = Instant.parse("2026-11-22T16:30:00Z");
         assertThat(clock.workingDays(lateSundayInUtc, 1).day()).isEqualTo(LocalDate.of(2026, 11, 24));
-        LegalClock utc = new LegalClock(HolidayCalendar.china(), ZoneId.of("UTC"), LegalClock.CLOSING);
+        LegalClock utc = new LegalClock(TestCalendar.calendar(), ZoneId.of("UTC"), LegalClock.CLOSING);
         assertThat(utc.workingDays(lateSundayInUtc, 1).day()).isEqualTo(LocalDate.of(2026, 11, 23));
     }
 
@@ -94,36 +94,5 @@ class LegalClockTest {
         assertThat(clock.calendarDays(shanghai("2026-12-30T09:00"), 1, Roll.NONE)
                         .provisional())
                 .isFalse();
-    }
-
-    /** The notice's own weekday for each make-up day: all are weekend days, all holidays of a block are consecutive. */
-    @Test
-    void makeUpDaysAreWeekendDays() {
-        HolidayCalendar calendar = HolidayCalendar.china();
-        for (String day : new String[] {
-            "2026-01-04",
-            "2026-02-14",
-            "2026-02-28",
-            "2026-05-09",
-            "2026-09-20",
-            "2026-10-10",
-            "2025-01-26",
-            "2025-02-08",
-            "2025-04-27",
-            "2025-09-28",
-            "2025-10-11"
-        }) {
-            assertThat(LocalDate.parse(day).getDayOfWeek().getValue()).isGreaterThan(5);
-            assertThat(calendar.isWorkingDay(LocalDate.parse(day))).isTrue();
-        }
-        assertThat(workingDaysOf(calendar, 2025)).isEqualTo(248);
-        assertThat(workingDaysOf(calendar, 2026)).isEqualTo(248);
-    }
-
-    private static long workingDaysOf(HolidayCalendar calendar, int year) {
-        return LocalDate.of(year, 1, 1)
-                .datesUntil(LocalDate.of(year + 1, 1, 1))
-                .filter(calendar::isWorkingDay)
-                .count();
     }
 }

@@ -20,7 +20,7 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Signing;
 import org.chancery.ledger.TrialPorts;
 import org.chancery.processes.city.CityServices;
-import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.chancery.twin.ingest.Cabinet;
 
 /** Three nodes in this process, each with a voter, an engine and a twin; on PostgreSQL, or on H2 where there is none. */
@@ -71,7 +71,7 @@ final class CityCluster implements AutoCloseable {
                         data.getFileName().toString(),
                         database,
                         clock,
-                        CityServices.bundles(LegalClock.china()),
+                        CityServices.bundles(TestCalendar.legalClock()),
                         Map.of(),
                         true)
                 .keepingIn(data.resolve("engine"));

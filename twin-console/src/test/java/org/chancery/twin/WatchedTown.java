@@ -26,7 +26,7 @@ import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
 import org.chancery.processes.city.CityServices;
-import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 
 /**
  * A town on SUMO under the real engine and twin, over MQTT and TLS. The ledgers are in memory, so no pause costs an
@@ -60,7 +60,7 @@ final class WatchedTown implements AutoCloseable {
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 clock,
-                CityServices.bundles(LegalClock.china()),
+                CityServices.bundles(TestCalendar.legalClock()),
                 Map.of(),
                 true);
         engine = EngineNode.start(config, ledger, new KeysInMemory());

@@ -16,6 +16,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ class EstScenarioIT {
 
     private static final String COMMITMENT = ":\"[-_0-9A-Za-z]{43}\"";
 
-    private static final ServiceBundle EST = EstService.bundle(LegalClock.china());
+    private static final ServiceBundle EST = EstService.bundle(TestCalendar.legalClock());
 
     @TempDir
     static Path data;
@@ -37,7 +38,7 @@ class EstScenarioIT {
     @BeforeAll
     static void open() {
         MovableClock clock = new MovableClock(Instant.parse("2026-11-23T00:00:00Z"));
-        LegalClock legal = LegalClock.china();
+        LegalClock legal = TestCalendar.legalClock();
         office = new EngineOffice(data, clock, EST, EstChecks.all(clock, legal));
     }
 

@@ -27,7 +27,7 @@ import org.chancery.engine.form.FormInput;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.model.ModelCheck;
 import org.chancery.rules.CitizenId;
-import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.chancery.rules.UnifiedSocialCreditCode;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.model.bpmn.Bpmn;
@@ -39,9 +39,9 @@ class EstServiceTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final ServiceBundle bundle = EstService.bundle(LegalClock.china());
+    private final ServiceBundle bundle = EstService.bundle(TestCalendar.legalClock());
     private final Map<String, FieldCheck> checks =
-            EstChecks.all(() -> Instant.parse("2026-11-23T01:00:00Z"), LegalClock.china());
+            EstChecks.all(() -> Instant.parse("2026-11-23T01:00:00Z"), TestCalendar.legalClock());
 
     private String text(String resource) {
         return new String(bundle.resources().get(resource), StandardCharsets.UTF_8);

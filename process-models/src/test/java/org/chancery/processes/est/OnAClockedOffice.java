@@ -36,6 +36,7 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -73,7 +74,7 @@ abstract class OnAClockedOffice {
     }
 
     static void start(String node) {
-        LegalClock legal = LegalClock.china();
+        LegalClock legal = TestCalendar.legalClock();
         engine = (EngineNode) EngineNode.start(
                 new EngineConfig(
                         node,

@@ -24,6 +24,7 @@ import org.chancery.processes.est.EstService;
 import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +47,7 @@ class ByHandIT {
 
     @BeforeAll
     static void open() {
-        LegalClock legal = LegalClock.china();
+        LegalClock legal = TestCalendar.legalClock();
         office = new EngineOffice(
                 data, CLOCK, List.of(EstService.bundle(legal), EvlService.bundle(legal)), EstChecks.all(CLOCK, legal));
         operations = office.engine().workplace().operations();

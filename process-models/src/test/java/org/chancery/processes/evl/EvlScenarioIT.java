@@ -29,6 +29,7 @@ import org.chancery.processes.est.EstService;
 import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The scenarios of P25, each after a case of P01, through the real engine and a quorum of three voters. */
 class EvlScenarioIT {
 
-    private static final ServiceBundle EVL = EvlService.bundle(LegalClock.china());
+    private static final ServiceBundle EVL = EvlService.bundle(TestCalendar.legalClock());
 
     @TempDir
     static Path data;
@@ -47,7 +48,7 @@ class EvlScenarioIT {
     @BeforeAll
     static void open() {
         MovableClock clock = new MovableClock(Instant.parse("2026-11-23T00:00:00Z"));
-        LegalClock legal = LegalClock.china();
+        LegalClock legal = TestCalendar.legalClock();
         office = new EngineOffice(data, clock, List.of(EstService.bundle(legal), EVL), EstChecks.all(clock, legal));
     }
 

@@ -40,7 +40,7 @@ import org.chancery.ledger.NodeKey;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.processes.est.EstService;
-import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 
 /**
  * The product's runner of scenarios on a real node and a real quorum of three voters. Several scenarios share it: {@link
@@ -167,7 +167,7 @@ public final class EngineOffice implements AutoCloseable {
 
     /** The application for P01 that scenarios file as usual. */
     public static Map<String, Object> usual() {
-        return Scenario.usualIn(EstService.bundle(LegalClock.china()).scenarios())
+        return Scenario.usualIn(EstService.bundle(TestCalendar.legalClock()).scenarios())
                 .orElseThrow()
                 .values();
     }

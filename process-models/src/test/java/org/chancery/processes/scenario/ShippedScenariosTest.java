@@ -27,6 +27,7 @@ import org.chancery.processes.est.EstChecks;
 import org.chancery.processes.est.EstService;
 import org.chancery.processes.evl.EvlService;
 import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ShippedScenariosTest {
 
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
-    private static final LegalClock LEGAL = LegalClock.china();
+    private static final LegalClock LEGAL = TestCalendar.legalClock();
     private static final ServiceBundle EST = EstService.bundle(LEGAL);
     private static final ServiceBundle EVL = EvlService.bundle(LEGAL);
 

@@ -44,6 +44,7 @@ import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.Limit;
 import org.chancery.rules.Pause;
+import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -148,7 +149,7 @@ class ClockCasesIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
     void theRules(ScriptedCase script) {
-        LegalClock legal = LegalClock.china();
+        LegalClock legal = TestCalendar.legalClock();
         Limits limits = script.limits();
         List<Pause> pauses = new ArrayList<>();
         int added = 0;
@@ -250,7 +251,7 @@ class ClockCasesIT {
 
     @Test
     void theLedgerTellsEachCalendarInFullUnderTheHashThatDeadlinesName() {
-        String hash = "\"2026\":\"" + LegalClock.china().calendar().hash(LocalDate.of(2026, 1, 1)) + '"';
+        String hash = "\"2026\":\"" + TestCalendar.calendar().hash(LocalDate.of(2026, 1, 1)) + '"';
         List<String> records = engine.ledger().leaves(0, engine.ledger().head().size()).stream()
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
                 .filter(record -> record.contains(hash))

@@ -17,7 +17,7 @@ import org.chancery.engine.Limits.Days;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Work;
 import org.chancery.processes.LegalCounting;
-import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 
 /** A service of one task, whose limits the application chooses by a number. */
 final class TimedService {
@@ -56,7 +56,7 @@ final class TimedService {
                         "timed.bpmn", BPMN.getBytes(StandardCharsets.UTF_8),
                         "apply.form", FORM.getBytes(StandardCharsets.UTF_8)),
                 Map.of("accept", accept),
-                Optional.of(new Miscounting(new LegalCounting(LegalClock.china()))));
+                Optional.of(new Miscounting(new LegalCounting(TestCalendar.legalClock()))));
     }
 
     private record Miscounting(Counting honest) implements Counting {

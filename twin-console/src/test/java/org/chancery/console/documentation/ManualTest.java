@@ -17,7 +17,7 @@ import org.chancery.console.shell.Texts;
 import org.chancery.engine.Edition;
 import org.chancery.engine.ModelFiles;
 import org.chancery.processes.est.EstService;
-import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class ManualTest {
 
     private static final Texts TEXTS = new Texts(List.of("org.chancery.console.messages"));
     private static final ModelFiles P01 =
-            ModelFiles.read(EstService.bundle(LegalClock.china()).resources());
+            ModelFiles.read(EstService.bundle(TestCalendar.legalClock()).resources());
     private static final Edition VERSION = new Edition.Deployed("est", 3);
     private static final Edition DRAFT = new Edition.Drafted("d1", 12);
 

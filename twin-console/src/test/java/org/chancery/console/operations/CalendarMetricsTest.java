@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.engine.EngineConfig;
 import org.chancery.processes.est.EstService;
-import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.Test;
 
 class CalendarMetricsTest {
@@ -32,7 +32,7 @@ class CalendarMetricsTest {
                 "engine-1",
                 new EngineConfig.Database.H2(Path.of("never-opened")),
                 clock,
-                List.of(EstService.bundle(LegalClock.china())),
+                List.of(EstService.bundle(TestCalendar.legalClock())),
                 Map.of(),
                 false);
         MeterRegistry registry = new SimpleMeterRegistry();

@@ -32,7 +32,7 @@ import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
 import org.chancery.processes.city.CityServices;
-import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
 import org.chancery.twin.Evidence;
@@ -68,7 +68,7 @@ class CityCasesTest {
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 clock,
-                CityServices.bundles(LegalClock.china()),
+                CityServices.bundles(TestCalendar.legalClock()),
                 Map.of(),
                 false);
         engine = (EngineNode) EngineNode.start(config, new InMemoryLedger(), new KeysInMemory());
