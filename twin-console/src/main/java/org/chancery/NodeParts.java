@@ -157,9 +157,11 @@ class NodeParts {
             ChanceryProperties properties,
             Environment environment,
             Clock clock,
+            HolidayCalendar calendar,
             ObjectProvider<NoticeChannel> channels,
             DocumentRules documents) {
-        return config(properties, environment.getProperty("chancery.city.enabled", Boolean.class, false), clock)
+        boolean city = environment.getProperty("chancery.city.enabled", Boolean.class, false);
+        return config(properties, city, clock, calendar)
                 .taking(documents)
                 .notifying(channels.orderedStream().toList());
     }
@@ -189,8 +191,7 @@ class NodeParts {
     }
 
     /** @param city whether the office has a twin, without which nobody would work for the city's cases */
-    static EngineConfig config(ChanceryProperties properties, boolean city, Clock clock) {
-        HolidayCalendar calendar = calendar(properties);
+    static EngineConfig config(ChanceryProperties properties, boolean city, Clock clock, HolidayCalendar calendar) {
         LegalClock legal = new LegalClock(calendar, properties.zone(), LegalClock.CLOSING);
         if (legal.day(clock.instant()).plusDays(CALENDAR_NOTICE_DAYS).isAfter(calendar.last())) {
             LOG.warn(
@@ -208,6 +209,7 @@ class NodeParts {
     }
 
     /** @throws BadCalendar if the office's own calendars cannot be used; nothing is guessed instead */
+    @Bean
     static HolidayCalendar calendar(ChanceryProperties properties) {
         boolean named = !properties.calendars().toString().isEmpty();
         Path folder = named ? properties.calendars() : properties.data().resolve("calendars");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,18 +67,18 @@ class StartTest {
 
     @Test
     void anOfficeAddsAYearAsAFile() throws Exception {
-        LocalDate day = LocalDate.of(2031, 1, 2); // a Thursday
+        LocalDate day = LocalDate.of(2099, 1, 2); // a Friday, far beyond the shipped calendars
         assertThatThrownBy(() -> NodeParts.calendar(properties()).isWorkingDay(day))
                 .isInstanceOf(NoCalendarException.class);
-        String year = "# year: 2031\n# status: official\nday,kind,note\n2031-01-02,holiday,test\n";
+        String year = "# year: 2099\n# status: official\nday,kind,note\n2099-01-02,holiday,test\n";
         sign(
                 Files.writeString(
-                        Files.createDirectory(data.resolve("calendars")).resolve("cn-2031.csv"), year),
+                        Files.createDirectory(data.resolve("calendars")).resolve("cn-2099.csv"), year),
                 "a",
                 "b");
         assertThat(NodeParts.calendar(properties()).isWorkingDay(day)).isFalse();
         Path elsewhere = Files.createDirectory(data.resolve("elsewhere"));
-        sign(Files.writeString(elsewhere.resolve("cn-2031.csv"), year.replace("holiday", "workday")), "a", "b");
+        sign(Files.writeString(elsewhere.resolve("cn-2099.csv"), year.replace("holiday", "workday")), "a", "b");
         assertThat(NodeParts.calendar(properties("chancery.calendars", elsewhere.toString()))
                         .isWorkingDay(day))
                 .isTrue();
@@ -87,16 +86,16 @@ class StartTest {
 
     @Test
     void aCalendarHoldsOnlyAsTwoOfficersInOfficeHaveSignedIt() throws Exception {
-        Path file = Files.createDirectory(data.resolve("calendars")).resolve("cn-2031.csv");
-        Files.writeString(file, "# year: 2031\n# status: official\nday,kind,note\n2031-01-02,holiday,test");
+        Path file = Files.createDirectory(data.resolve("calendars")).resolve("cn-2099.csv");
+        Files.writeString(file, "# year: 2099\n# status: official\nday,kind,note\n2099-01-02,holiday,test");
         notSigned(file);
         sign(file, "a", "a", "stranger");
         notSigned(file);
         sign(file, "b");
-        assertThat(NodeParts.calendar(properties()).isWorkingDay(LocalDate.of(2031, 1, 2)))
+        assertThat(NodeParts.calendar(properties()).isWorkingDay(LocalDate.of(2099, 1, 2)))
                 .isFalse();
         String signed = Files.readString(file);
-        for (String altered : List.of(signed.replace("01-02", "01-03"), signed + "2031-01-06,holiday,more\n")) {
+        for (String altered : List.of(signed.replace("01-02", "01-03"), signed + "2099-01-06,holiday,more\n")) {
             notSigned(Files.writeString(file, altered));
         }
         Files.writeString(file, signed);
@@ -126,11 +125,11 @@ class StartTest {
 
     @Test
     void aCalendarThatCannotBeUsedStopsTheStartAndIsNamed() throws Exception {
-        Path file = Files.createDirectory(data.resolve("calendars")).resolve("cn-2031.csv");
-        Files.writeString(file, "# year: 2031\n# status: official\nday,kind,note\n2031-13-01,holiday,test\n");
-        assertThatThrownBy(() -> NodeParts.config(properties(), false, Clock.systemUTC()))
+        Path file = Files.createDirectory(data.resolve("calendars")).resolve("cn-2099.csv");
+        Files.writeString(file, "# year: 2099\n# status: official\nday,kind,note\n2099-13-01,holiday,test\n");
+        assertThatThrownBy(() -> NodeParts.calendar(properties()))
                 .satisfies(refused -> assertThat(StartFailure.line(refused).orElseThrow())
-                        .contains(file + " line 4", "2031-13-01", "start again")
+                        .contains(file + " line 4", "2099-13-01", "start again")
                         .doesNotContain("\n"));
         String missing = data.resolve("missing").toString();
         assertThatThrownBy(() -> NodeParts.calendar(properties("chancery.calendars", missing)))

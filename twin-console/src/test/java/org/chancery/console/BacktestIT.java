@@ -38,7 +38,7 @@ class BacktestIT {
     @Test
     void anAnalystSeesWhomADraftWouldHaveAffectedAndAnApplicantWhyTheirCaseWasDecidedSo(@TempDir Path data)
             throws IOException {
-        try (Office office = Office.with(FiguresIT.Morning.class, data)) {
+        try (Office office = new Office(data)) {
             Office.awaitRecording(office.part(Engine.class));
             for (int i = 0; i < REFUSED; i++) {
                 FiledCase.complete(

@@ -10,6 +10,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.SelectOption;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -157,7 +158,7 @@ class DutiesIT {
         chief.navigate("substitutions");
         choose(chief, "#cover-absent", "王敏");
         choose(chief, "#cover-deputy", "李明");
-        chief.locator("#cover-until").fill(LocalDate.now().plusDays(3).toString());
+        chief.locator("#cover-until").fill(LocalDate.now(office.part(Clock.class)).plusDays(3).toString());
         chief.getByLabel("Survey").check();
         button(chief, "确认指定").click();
         assertThat(chief.locator("tbody tr")).containsText("Survey代理中");

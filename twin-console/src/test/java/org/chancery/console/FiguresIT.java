@@ -11,9 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +23,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.context.annotation.Bean;
 
 /** The figures, and the frame that all screens hang in: its keys and its large type. */
 class FiguresIT {
@@ -37,19 +33,10 @@ class FiguresIT {
     private static Office office;
     private final Gallery gallery = new Gallery(Path.of("target", "screens"));
 
-    /** Runs on from a Monday morning: at midnight the cases of the day are at risk, and counted elsewhere. */
-    static class Morning {
-        @Bean
-        Clock clock() {
-            Instant monday = Instant.parse("2026-11-23T01:00:00Z");
-            return Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), monday));
-        }
-    }
-
     /** The second version of P01 gives the registrar a millisecond, which nobody keeps. */
     @BeforeAll
     static void open() {
-        office = Office.with(Morning.class, data);
+        office = new Office(data);
         Engine engine = office.part(Engine.class);
         Office.awaitRecording(engine);
         ServiceBundle est = office.part(EngineConfig.class).services().stream()

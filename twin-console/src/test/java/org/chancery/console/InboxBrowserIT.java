@@ -8,8 +8,8 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.SelectOption;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
@@ -229,7 +229,7 @@ class InboxBrowserIT {
                 (ProcessEngineConfigurationImpl) node.processEngine().getProcessEngineConfiguration());
         PATIENT.act(() -> transactions.run(connection -> {
             TaskEntity task = Context.getCommandContext().getTaskManager().findTaskById(id);
-            task.setDueDate(Date.from(Instant.now().plus(Duration.ofDays(days))));
+            task.setDueDate(Date.from(office.part(Clock.class).instant().plus(Duration.ofDays(days))));
             return task;
         }));
     }

@@ -46,7 +46,7 @@ class InsightIT {
     /** Two cases are granted, their departments deciding in opposite orders, and one is refused. */
     @BeforeAll
     static void open() {
-        office = Office.with(FiguresIT.Morning.class, data);
+        office = new Office(data);
         engine = office.part(Engine.class);
         Office.awaitRecording(engine);
         analyst = FiledCase.actor(office, "analyst");

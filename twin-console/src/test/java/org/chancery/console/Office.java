@@ -49,6 +49,7 @@ final class Office implements AutoCloseable {
         this(parts.run(
                 "--chancery.direct-deployment=" + direct,
                 "--server.port=0",
+                TestTimeConfiguration.MONDAY_MORNING,
                 "--spring.profiles.active=demo",
                 "--chancery.data=" + data,
                 "--" + StillLedger.LOGINS_WAIT));
