@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import org.chancery.engine.casework.BareEngine;
 
@@ -70,7 +69,7 @@ final class Permits {
     /** Stands still until it is moved. */
     static final class Time extends Clock {
 
-        private volatile Instant now = Instant.now().minus(Duration.ofDays(100)).truncatedTo(ChronoUnit.SECONDS);
+        private volatile Instant now = Instant.parse("2026-09-18T01:00:00Z");
 
         void pass(Duration time) {
             now = now.plus(time);

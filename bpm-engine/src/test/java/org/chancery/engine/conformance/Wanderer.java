@@ -54,7 +54,7 @@ final class Wanderer implements AutoCloseable {
 
     /** Stands still until a case has nothing else to do than to wait. */
     private static final class PatientClock extends Clock {
-        private volatile Instant now = Instant.now();
+        private volatile Instant now = Instant.parse("2026-11-23T01:00:00Z");
 
         @Override
         public ZoneId getZone() {
