@@ -5,26 +5,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import org.chancery.engine.ThirdPartyModels;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * {@code ./chancery bench conformance FOLDER}: every BPMN file below a folder, as far as our rules let it run, walked at
- * random on the real engine and judged.
+ * random on the real engine and judged. Without a folder, it runs a sample of the default {@link ThirdPartyModels}.
  */
-@EnabledIfSystemProperty(named = "chancery.models", matches = ".+", disabledReason = "is given no folder of models")
+@Tag(Suite.INTEROP)
 class ForeignModelsIT {
 
     private static final int WALKS = 3;
+
+    /** Every sixth file of the default corpus is run, because all 1,142 files take about two minutes. */
+    private static final int SAMPLE_STEP = 6;
+
+    /** Lower bound for the default sample. It leaves room for variation between seeds. */
+    private static final int MIN_WALKS = 220;
 
     @Test
     void theJudgeAgreesWithTheEngineOnEveryModelThatRuns() throws Exception {
         long seed = Long.getLong("chancery.seed", 20261123L);
         long began = System.nanoTime();
         Tally tally = new Tally();
-        ForeignModels models = new ForeignModels(Path.of(System.getProperty("chancery.models")));
+        ForeignModels models = new ForeignModels(ThirdPartyModels.folder());
+        int step = ThirdPartyModels.isDefault() ? SAMPLE_STEP : 1;
         try (Wanderer wanderer = new Wanderer()) {
-            for (Path file : models.files()) {
+            for (int i = 0; i < models.files().size(); i += step) {
+                Path file = models.files().get(i);
                 // every file has dice of its own, so that one that changes moves no other
                 Random random = new Random(seed ^ models.name(file).hashCode());
                 new ForeignRun(models, wanderer, tally).run(file, WALKS, random);
@@ -36,5 +46,10 @@ class ForeignModelsIT {
         tally.print(seed);
         assertThat(tally.disagreements).isEmpty();
         assertThat(tally.ended).isPositive();
+        if (ThirdPartyModels.isDefault()) {
+            // Refusing most models, or judging few cases, would also give no disagreements.
+            assertThat(tally.ended).as("walks that reached the end").isGreaterThanOrEqualTo(MIN_WALKS);
+            assertThat(tally.lawful).as("cases judged lawful").isGreaterThanOrEqualTo(MIN_WALKS);
+        }
     }
 }

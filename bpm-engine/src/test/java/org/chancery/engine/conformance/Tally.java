@@ -22,12 +22,12 @@ final class Tally {
     private final List<String> faultsOfTheEngine = new ArrayList<>();
     int files;
     int ended;
+    int lawful;
     long records;
     private int deployable;
     private int ran;
     private int walks;
     private int cases;
-    private int lawful;
     private long steps;
     private final Map<String, Integer> refused = new TreeMap<>();
     private final Map<String, Integer> notJudged = new TreeMap<>();

@@ -1,5 +1,7 @@
 package org.chancery.engine.model;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,39 +14,60 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ThirdPartyModels;
 import org.chancery.engine.model.standard.Lint;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * {@code ./chancery bench lint DIR}: the rules of BPMN over other people's models, which are not part of this project. It
  * prints how many files each rule refuses, and writes each finding to {@code target/lint.txt}, for a person to judge. ADR
- * 0040 says where to get the sets, and what was found in them.
+ * 0040 says where to get the sets, and what was found in them. Without a folder, it checks the verdicts on the default
+ * {@link ThirdPartyModels}.
  */
-@EnabledIfSystemProperty(named = "chancery.models", matches = ".+")
+@Tag(Suite.INTEROP)
 class PublicModelsIT {
 
+    private final Map<String, String> verdictByFile = new TreeMap<>();
     private final Map<String, Integer> byVerdict = new TreeMap<>();
     private final Map<String, Integer> byCode = new TreeMap<>();
     private final List<String> lines = new ArrayList<>();
 
     @Test
     void eachModelGetsAVerdict() throws IOException {
-        Path folder = Path.of(System.getProperty("chancery.models"));
+        Path folder = ThirdPartyModels.folder();
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.filter(PublicModelsIT::isModel).sorted().toList()) {
                 String name = folder.relativize(file).toString();
                 String set = folder.relativize(file).getName(0).toString();
-                byVerdict.merge(
-                        (name.equals(set) ? "" : set + ": ") + verdict(name, Files.readAllBytes(file)),
-                        1,
-                        Integer::sum);
+                String verdict = verdict(name, Files.readAllBytes(file));
+                verdictByFile.put(name, verdict);
+                byVerdict.merge((name.equals(set) ? "" : set + ": ") + verdict, 1, Integer::sum);
             }
         }
         Files.write(Path.of("target", "lint.txt"), lines);
         Stream.concat(byVerdict.entrySet().stream(), byCode.entrySet().stream())
                 .forEach(count -> System.out.printf("%6d  %s%n", count.getValue(), count.getKey()));
         assertThat(byVerdict).as("models in %s", folder).isNotEmpty();
+        if (ThirdPartyModels.isDefault()) {
+            assertDefaultCorpusVerdicts();
+        }
+    }
+
+    private void assertDefaultCorpusVerdicts() {
+        assertThat(verdictByFile.keySet())
+                .as("subprocesses that Camunda's own parser tests call invalid")
+                .filteredOn(name -> name.matches(".*BpmnParseTest\\.testInvalid(SubProcess|Transaction).*"))
+                .hasSize(15)
+                .allSatisfy(name -> assertThat(verdictByFile).containsEntry(name, "forbidden by the standard"));
+        assertThat(verdictByFile.values().stream().collect(groupingBy(verdict -> verdict, counting())))
+                .as("files per verdict; after changing a rule, review target/lint.txt and update these counts")
+                .isEqualTo(Map.of(
+                        "taken", 915L,
+                        "forbidden by the standard", 165L,
+                        "valid, but would not run as drawn", 59L,
+                        "no XML that is read", 3L));
     }
 
     private String verdict(String name, byte[] content) {
