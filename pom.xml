@@ -195,6 +195,12 @@
         <groupId>org.chancery</groupId>
         <artifactId>rules</artifactId>
         <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>rules</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>

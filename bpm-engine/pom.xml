@@ -146,6 +146,34 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Default corpus of ThirdPartyModels (Apache-2.0). Not a test dependency, because the jar also
+                 contains logging configuration and service registrations. -->
+            <id>third-party-models</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.camunda.bpm</groupId>
+                  <artifactId>camunda-engine</artifactId>
+                  <version>7.20.0</version>
+                  <classifier>tests</classifier>
+                  <includes>org/camunda/bpm/engine/test/bpmn/**/*.bpmn,org/camunda/bpm/engine/test/bpmn/**/*.bpmn20.xml</includes>
+                  <outputDirectory>${project.build.directory}/third-party-models</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

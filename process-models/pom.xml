@@ -32,6 +32,12 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
+      <artifactId>rules</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
