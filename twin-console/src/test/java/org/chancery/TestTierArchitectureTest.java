@@ -12,7 +12,8 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class, SpringApplication.class);
+        TestTierRules rules =
+                TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class, SpringApplication.class);
         assertThat(rules.violations(6)).isEmpty();
     }
 }

@@ -20,7 +20,6 @@ import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole node's database compared with the ledger: edited, left by a killed process, with a person erased. */

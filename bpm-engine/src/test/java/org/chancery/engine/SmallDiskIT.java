@@ -8,7 +8,6 @@ import static org.chancery.engine.LicenceNode.await;
 import static org.chancery.engine.LicenceNode.task;
 import static org.chancery.engine.casework.BareEngine.AMR_LI;
 import static org.chancery.engine.casework.BareEngine.FOUNDER;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -28,7 +28,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.chancery.engine.casework.LicenceParts;
-import org.chancery.engine.trial.PostgresServer;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Members;
@@ -37,7 +36,6 @@ import org.chancery.ledger.Sealing;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Three nodes, each with an engine and a database of its own: people work at any of them, one executes. */
 @Requires(Tool.POSTGRESQL)

@@ -29,7 +29,6 @@ import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What hands can do to the files of a stopped node's database, and what its audit says of it. */

@@ -12,7 +12,9 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class).ignoring(PostgresServer.class);
+        TestTierRules rules = TestTierRules.forModuleOf(getClass())
+                .expensive(Quorum.class, Cluster.class)
+                .ignoring(PostgresServer.class);
         assertThat(rules.violations(4)).isEmpty();
     }
 }

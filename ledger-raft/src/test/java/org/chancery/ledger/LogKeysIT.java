@@ -407,7 +407,8 @@ class LogKeysIT {
     }
 
     private static String go(Path note, String key) throws IOException, InterruptedException {
-        Process process = GoCommand.of("run", GO.toString(), note.toString(), key).start();
+        Process process =
+                GoCommand.of("run", GO.toString(), note.toString(), key).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
         return output;

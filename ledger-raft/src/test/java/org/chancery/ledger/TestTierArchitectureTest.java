@@ -10,7 +10,8 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class, LocalGroup.class);
+        TestTierRules rules =
+                TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class, LocalGroup.class);
         assertThat(rules.violations(6)).isEmpty();
     }
 }

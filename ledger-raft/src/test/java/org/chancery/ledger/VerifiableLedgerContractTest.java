@@ -80,7 +80,8 @@ public abstract class VerifiableLedgerContractTest extends LedgerContractTest {
             assertThat(valid.index()).isEqualTo(index);
             assertThat(valid.record()).isEqualTo(new String(entry.publicPart(), UTF_8));
         });
-        String altered = receipt.replace(entry.id().toString(), UUID.randomUUID().toString());
+        String altered =
+                receipt.replace(entry.id().toString(), UUID.randomUUID().toString());
         assertThat(verifier.verify(altered.getBytes(UTF_8))).isInstanceOf(Verdict.Altered.class);
         Head signed = ledger().checkpoint().head();
         assertThat(signed.size()).isGreaterThan(index);

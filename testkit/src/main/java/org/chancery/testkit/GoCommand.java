@@ -24,7 +24,9 @@ public final class GoCommand {
         builder.environment().put("GO111MODULE", "off");
         builder.environment().put("GOFLAGS", "");
         builder.environment()
-                .put("GOPATH", SHARED_PACKAGES + File.pathSeparator + libraryRoot().orElseThrow());
+                .put(
+                        "GOPATH",
+                        SHARED_PACKAGES + File.pathSeparator + libraryRoot().orElseThrow());
         return builder;
     }
 

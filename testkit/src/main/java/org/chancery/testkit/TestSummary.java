@@ -166,7 +166,8 @@ public final class TestSummary {
                 Stream.concat(elements(test, "failure"), elements(test, "error"))
                         .findFirst()
                         .map(failure -> failure.getAttribute(failure.hasAttribute("message") ? "message" : "type"))
-                        .map(message -> cut(message.strip().lines().map(String::strip).collect(Collectors.joining(" ")))),
+                        .map(message ->
+                                cut(message.strip().lines().map(String::strip).collect(Collectors.joining(" ")))),
                 elements(test, "skipped").findFirst().map(skip -> skip.getAttribute("message")));
     }
 

@@ -65,7 +65,8 @@ public final class TestTierRules {
     public static TestTierRules forModuleOf(Class<?>... members) {
         return new TestTierRules(new ClassFileImporter()
                 .importUrls(Stream.of(members)
-                        .map(member -> member.getProtectionDomain().getCodeSource().getLocation())
+                        .map(member ->
+                                member.getProtectionDomain().getCodeSource().getLocation())
                         .toList()));
     }
 
@@ -108,8 +109,8 @@ public final class TestTierRules {
         type.getDirectDependenciesFromSelf().stream()
                 .map(dependency -> dependency.getTargetClass().getName())
                 .filter(target -> OTHER_WAYS_TO_SKIP.stream().anyMatch(target::startsWith))
-                .forEach(target -> violations.add(
-                        type.getName() + " uses " + target + ". Skip tests only with @Requires."));
+                .forEach(target ->
+                        violations.add(type.getName() + " uses " + target + ". Skip tests only with @Requires."));
     }
 
     private void checkTier(TestCase test, Set<String> violations, Set<String> exceptions) {
@@ -198,7 +199,8 @@ public final class TestTierRules {
             return Stream.concat(
                     Stream.of(method),
                     nesting()
-                            .flatMap(outer -> Stream.concat(outer.getClassHierarchy().stream(), outer.getAllRawInterfaces().stream()))
+                            .flatMap(outer -> Stream.concat(
+                                    outer.getClassHierarchy().stream(), outer.getAllRawInterfaces().stream()))
                             .flatMap(declaring -> declaring.getCodeUnits().stream())
                             .filter(unit ->
                                     !unit.isMethod() || LIFECYCLE.stream().anyMatch(unit::isAnnotatedWith)));

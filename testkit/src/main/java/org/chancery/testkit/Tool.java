@@ -65,12 +65,16 @@ public enum Tool {
                     "/System/Library/Fonts/Supplemental/Arial Unicode.ttf")),
 
     /** {@link #path} is {@code /proc}. */
-    PROCFS("the /proc file system", "run the tests on Linux", () -> existing("/proc/locks")
-            .map(Path::getParent)),
+    PROCFS(
+            "the /proc file system",
+            "run the tests on Linux",
+            () -> existing("/proc/locks").map(Path::getParent)),
 
     /** Permission to mount file systems. */
-    MOUNT("permission to mount file systems", "run the tests as root on Linux", () -> program("mount")
-            .filter(mount -> succeeds("unshare", "--mount", "true"))),
+    MOUNT(
+            "permission to mount file systems",
+            "run the tests as root on Linux",
+            () -> program("mount").filter(mount -> succeeds("unshare", "--mount", "true"))),
 
     /** Simulated hosts, each with its own network namespace, throttled disk and adjustable clock. */
     TEST_HOSTS(

@@ -39,7 +39,8 @@ class TestSummaryTest {
 
         assertThat(printed())
                 .containsOnlyOnce("Needs Go")
-                .containsSubsequence("Needs Go (install it).", "First: 2", "Second: 1", "1 passed, 0 failed, 3 skipped");
+                .containsSubsequence(
+                        "Needs Go (install it).", "First: 2", "Second: 1", "1 passed, 0 failed, 3 skipped");
         assertThat(new TestSummary(reports).isSuccess()).isTrue();
     }
 

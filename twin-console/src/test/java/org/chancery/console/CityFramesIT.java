@@ -7,7 +7,6 @@ import java.util.List;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Prints the map's first paint and frame rate: {@code ./chancery bench frames}. */
 @Tag(Suite.BENCHMARK)

@@ -14,7 +14,6 @@ import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.Terms;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Opens each panel of the operations room in both languages, and saves screenshots in {@code target/screens}. */
 class CityPicturesIT extends StagedRoom {

@@ -161,7 +161,8 @@ class DutiesIT {
         chief.navigate("substitutions");
         choose(chief, "#cover-absent", "王敏");
         choose(chief, "#cover-deputy", "李明");
-        chief.locator("#cover-until").fill(LocalDate.now(office.part(Clock.class)).plusDays(3).toString());
+        chief.locator("#cover-until")
+                .fill(LocalDate.now(office.part(Clock.class)).plusDays(3).toString());
         chief.getByLabel("Survey").check();
         button(chief, "确认指定").click();
         assertThat(chief.locator("tbody tr")).containsText("Survey代理中");

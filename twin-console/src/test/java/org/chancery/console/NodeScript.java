@@ -1,7 +1,5 @@
 package org.chancery.console;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +32,8 @@ public final class NodeScript implements AutoCloseable {
         said = FOLDER.resolve(script + ".log");
         process = start(
                 said,
-                Stream.concat(Stream.of(Tool.NODE.path().toString(), script), Stream.of(arguments)).toList());
+                Stream.concat(Stream.of(Tool.NODE.path().toString(), script), Stream.of(arguments))
+                        .toList());
     }
 
     /** The text of a script that one of the packages brings, for a browser to run. */
@@ -54,8 +53,8 @@ public final class NodeScript implements AutoCloseable {
         Path done = FOLDER.resolve("node_modules").resolve("installed.json");
         if (!Files.exists(done) || Files.mismatch(lock, done) >= 0) {
             Path log = FOLDER.resolve("setup.log");
-            Process npm = start(
-                    log, List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline"));
+            Process npm =
+                    start(log, List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline"));
             boolean ended = npm.waitFor(5, TimeUnit.MINUTES);
             npm.destroyForcibly();
             if (!ended || npm.exitValue() != 0) {

@@ -182,7 +182,8 @@ class AnchoredReadingsIT {
         }
     }
 
-    private void aHouseholdsReadingIsProved_untilTwoOfficersEraseIt_andThenAllOthersOfItsEntryStillAre() throws IOException {
+    private void aHouseholdsReadingIsProved_untilTwoOfficersEraseIt_andThenAllOthersOfItsEntryStillAre()
+            throws IOException {
         Instant at = READINGS.getFirst().at();
         String own =
                 leader.mirror().proof(HOME.id(), Terms.ENERGY, at).orElseThrow().text();

@@ -12,7 +12,6 @@ import org.chancery.engine.Availability;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ShardedEngine;
-import org.chancery.engine.trial.PostgresServer;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Quorum;

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Backtests;
 import org.chancery.engine.Backtests.Case;
 import org.chancery.engine.Backtests.Change;
 import org.chancery.engine.Backtests.Difference;

@@ -169,7 +169,8 @@ final class Wanderer implements AutoCloseable {
 
     private List<Act> acts(Map<String, Object> values, Set<String> errors, Set<String> escalations, Random random) {
         List<Act> acts = new ArrayList<>();
-        for (Task task : sorted(engine.getTaskService().createTaskQuery().active().list(), Task::getTaskDefinitionKey)) {
+        for (Task task :
+                sorted(engine.getTaskService().createTaskQuery().active().list(), Task::getTaskDefinitionKey)) {
             acts.add(() -> complete(task, values));
             acts.add(() -> complete(task, values));
             errors.forEach(code -> acts.add(() -> engine.getTaskService().handleBpmnError(task.getId(), code)));
@@ -180,7 +181,13 @@ final class Wanderer implements AutoCloseable {
                 .distinct()
                 .sorted()
                 .forEach(topic -> acts.add(() -> work(topic, values, errors, random)));
-        for (Job job : sorted(engine.getManagementService().createJobQuery().active().withRetriesLeft().list(), this::activityOf)) {
+        for (Job job : sorted(
+                engine.getManagementService()
+                        .createJobQuery()
+                        .active()
+                        .withRetriesLeft()
+                        .list(),
+                this::activityOf)) {
             if (job.getProcessInstanceId() != null) {
                 acts.add(() -> run(job));
             }
@@ -208,7 +215,8 @@ final class Wanderer implements AutoCloseable {
     }
 
     private List<EventSubscription> subscriptions() {
-        return sorted(engine.getRuntimeService().createEventSubscriptionQuery().list(), EventSubscription::getActivityId);
+        return sorted(
+                engine.getRuntimeService().createEventSubscriptionQuery().list(), EventSubscription::getActivityId);
     }
 
     private String activityOf(Job job) {
@@ -224,7 +232,9 @@ final class Wanderer implements AutoCloseable {
     /** Steps that wait for nothing but a call. */
     private List<Act> waitingSteps() {
         List<Act> acts = new ArrayList<>();
-        for (Execution execution : sorted(engine.getRuntimeService().createExecutionQuery().active().list(), one -> ((ExecutionEntity) one).getActivityId())) {
+        for (Execution execution : sorted(
+                engine.getRuntimeService().createExecutionQuery().active().list(),
+                one -> ((ExecutionEntity) one).getActivityId())) {
             for (String at : engine.getRuntimeService().getActiveActivityIds(execution.getId())) {
                 if (engine.getRuntimeService()
                                 .createExecutionQuery()

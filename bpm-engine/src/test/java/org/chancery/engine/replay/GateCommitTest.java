@@ -27,7 +27,6 @@ import org.chancery.engine.trial.InMemoryLedger.Fault;
 import org.chancery.ledger.Entry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.operaton.bpm.engine.task.Task;
 
 /** The gate's promises for a commit: I1, and refusals that leave nothing behind. */

@@ -17,7 +17,6 @@ import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** A PostgreSQL database that cannot serve a node is refused in words that say why and what to do. */
 @Requires(Tool.POSTGRESQL)

@@ -326,7 +326,8 @@ public final class InMemoryLedger implements Ledger {
     public synchronized Receipt receipt(long index) {
         String record = new String(leaves.get((int) index).publicPart(), StandardCharsets.UTF_8);
         StringBuilder proof = new StringBuilder();
-        inclusionProof(index, head.size()).forEach(hash -> proof.append(hash.base64()).append('\n'));
+        inclusionProof(index, head.size())
+                .forEach(hash -> proof.append(hash.base64()).append('\n'));
         return new Receipt(
                 index,
                 "chancery receipt v2\n" + record + "\n\nc2sp.org/tlog-proof@v1\nindex " + index + "\n" + proof + "\n"

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 class PostgresServerIT {
 

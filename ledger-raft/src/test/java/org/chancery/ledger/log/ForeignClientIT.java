@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -100,12 +99,13 @@ class ForeignClientIT {
 
     private Outcome run(String vkey) throws IOException, InterruptedException {
         Process process = GoCommand.of(
-                "run",
-                PROGRAM.toString(),
-                "http://127.0.0.1:" + server.getAddress().getPort(),
-                vkey,
-                temp.resolve("mirror").toString(),
-                "20261123").start();
+                        "run",
+                        PROGRAM.toString(),
+                        "http://127.0.0.1:" + server.getAddress().getPort(),
+                        vkey,
+                        temp.resolve("mirror").toString(),
+                        "20261123")
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
         return new Outcome(process.exitValue(), output);

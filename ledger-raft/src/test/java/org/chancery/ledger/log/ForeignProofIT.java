@@ -81,7 +81,8 @@ class ForeignProofIT {
     }
 
     private Outcome run(ProcessBuilder command) throws IOException, InterruptedException {
-        Process process = command.directory(temp.toFile()).redirectErrorStream(true).start();
+        Process process =
+                command.directory(temp.toFile()).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
         return new Outcome(process.exitValue(), output.replace("exit status 1\n", ""));

@@ -54,8 +54,7 @@ class WitnessForgerTest {
                         1,
                         Integer::sum);
             });
-            System.out.println(
-                    "WitnessForgerTest: " + forged.size() + " requests, none cosigned: " + answers);
+            System.out.println("WitnessForgerTest: " + forged.size() + " requests, none cosigned: " + answers);
             assertThat(forged).hasSizeGreaterThan(500);
             assertThat(answers)
                     .containsOnlyKeys(

@@ -260,7 +260,13 @@ class WitnessProcessIT {
     }
 
     private Outcome go(String address, String witnessKey) throws IOException, InterruptedException {
-        Process process = GoCommand.of("run", PROGRAM.toString(), address, log.key.verifierKey().text(), witnessKey).start();
+        Process process = GoCommand.of(
+                        "run",
+                        PROGRAM.toString(),
+                        address,
+                        log.key.verifierKey().text(),
+                        witnessKey)
+                .start();
         started.add(process);
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.chancery.engine.trial.PostgresServer;
 import org.chancery.perf.Machine;
 import org.chancery.perf.Sizes;
 import org.chancery.perf.Spread;

@@ -12,7 +12,6 @@ import org.chancery.perf.faults.Victims;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The whole run, with blocks too short to say anything. */
 class ClusterBenchIT {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import org.chancery.engine.trial.PostgresServer;
 import org.chancery.perf.hosts.TestHosts;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;

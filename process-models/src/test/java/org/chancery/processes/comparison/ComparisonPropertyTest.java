@@ -14,7 +14,6 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.comparison.FileChanges;
 import org.chancery.processes.est.EstService;
 import org.chancery.processes.evl.EvlService;
-import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -90,7 +89,8 @@ class ComparisonPropertyTest {
 
     private static ModelFiles shipped() {
         return ModelFiles.read(EstService.bundle(TestCalendar.legalClock()).resources())
-                .with(ModelFiles.read(EvlService.bundle(TestCalendar.legalClock()).resources())
+                .with(ModelFiles.read(
+                                EvlService.bundle(TestCalendar.legalClock()).resources())
                         .texts());
     }
 }

@@ -17,7 +17,6 @@ import org.chancery.console.shell.Texts;
 import org.chancery.engine.Edition;
 import org.chancery.engine.ModelFiles;
 import org.chancery.processes.est.EstService;
-import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;

@@ -44,8 +44,7 @@ class ForgerTest {
                         .isFalse();
                 verdicts.merge(verdict.getClass().getSimpleName(), 1, Integer::sum);
             }
-            System.out.println(
-                    "ForgerTest: " + forgeries.all().size() + " forgeries, none valid: " + verdicts);
+            System.out.println("ForgerTest: " + forgeries.all().size() + " forgeries, none valid: " + verdicts);
             assertThat(forgeries.all()).hasSizeGreaterThan(500);
         }
     }
@@ -68,8 +67,7 @@ class ForgerTest {
             assertThat(word).as("seed " + seed + ": " + forgery.name()).isNotEqualTo("sealed");
             words.merge(word, 1, Integer::sum);
         }
-        System.out.println(
-                "ForgerTest: " + forged.all().size() + " certificates, none sealed: " + words);
+        System.out.println("ForgerTest: " + forged.all().size() + " certificates, none sealed: " + words);
         assertThat(forged.all()).hasSizeGreaterThan(500);
         assertThat(words.keySet()).containsExactly("altered", "malformed", "mixed", "open", "unknown");
     }

@@ -27,7 +27,6 @@ import org.chancery.twin.Terms;
 import org.chancery.twin.Uplink;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With programs that know nothing of ours: Debian's Mosquitto, its clients, and openssl as docs/DEVICES.md uses it. */

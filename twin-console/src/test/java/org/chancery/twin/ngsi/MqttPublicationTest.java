@@ -25,7 +25,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,7 +56,8 @@ class MqttPublicationTest {
                 password_file passwords
                 allow_anonymous true
                 """.formatted(System.getProperty("user.name"), port));
-        String script = "mosquitto_passwd -b -c passwords ann 'p@ss+' && exec " + Tool.MOSQUITTO.path() + " -c mosquitto.conf";
+        String script =
+                "mosquitto_passwd -b -c passwords ann 'p@ss+' && exec " + Tool.MOSQUITTO.path() + " -c mosquitto.conf";
         mosquitto = new ProcessBuilder("sh", "-c", script)
                 .directory(folder.toFile())
                 .start();

@@ -18,7 +18,6 @@ import org.chancery.twin.Mischief;
 import org.chancery.twin.SimulatedCity.Way;
 import org.chancery.twin.Terms;
 import org.chancery.twin.Uplink.Report;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,7 +1,5 @@
 package org.chancery.twin.simulation;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
