@@ -4,6 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,16 @@ final class Library {
     /** Files that stay read, those asked for lately. */
     private static final int READ = 500;
 
+    /**
+     * Parsed files by hash, shared by all instances, because Operaton compiles its XML schema again for every file it
+     * parses. An instance uses an entry only after it has fetched the text and checked its hash itself.
+     */
+    private static final Map<String, Map<String, ProcessModel>> PARSED_BPMN =
+            Collections.synchronizedMap(new Lately<>(READ));
+
+    private static final Map<String, Map<String, Decision>> PARSED_DMN =
+            Collections.synchronizedMap(new Lately<>(READ));
+
     private final ModelTexts texts;
     private final Map<String, Map<String, ProcessModel>> processes = new Lately<>(READ);
     private final Map<String, Map<String, Decision>> decisions = new Lately<>(READ);
@@ -27,15 +38,15 @@ final class Library {
     }
 
     Optional<ProcessModel> process(ModelRef model) {
-        return read(model.hash(), processes, ModelReader::read).map(all -> all.get(model.key()));
+        return read(model.hash(), processes, PARSED_BPMN, ModelReader::read).map(all -> all.get(model.key()));
     }
 
     Optional<Map<String, Decision>> decisions(String hash) {
-        return read(hash, decisions, Decision::read);
+        return read(hash, decisions, PARSED_DMN, Decision::read);
     }
 
     /** What could not be had is asked for again the next time. */
-    private <T> Optional<T> read(String hash, Map<String, T> known, Function<byte[], T> reader) {
+    private <T> Optional<T> read(String hash, Map<String, T> known, Map<String, T> parsed, Function<byte[], T> reader) {
         T found = known.get(hash);
         if (found != null) {
             return Optional.of(found);
@@ -44,7 +55,7 @@ final class Library {
         if (text.isEmpty()) {
             missing.add(hash);
         }
-        Optional<T> read = text.flatMap(file -> readable(file, reader));
+        Optional<T> read = text.flatMap(file -> readable(file, bytes -> parsed.computeIfAbsent(hash, key -> reader.apply(bytes))));
         read.ifPresent(model -> known.put(hash, model));
         return read;
     }
