@@ -38,6 +38,9 @@ public final class SchemaScripts {
     /** By the statements that make our tables. */
     private static final Map<List<String>, byte[]> FINGERPRINTS = new ConcurrentHashMap<>();
 
+    /** The statements that create Operaton's tables in the first schema version, by database product. */
+    private static final Map<String, List<String>> OPERATON_STATEMENTS = new ConcurrentHashMap<>();
+
     private final List<String> ownTables;
 
     /** The product's tables. */
@@ -80,7 +83,7 @@ public final class SchemaScripts {
             if (name.equals("postgres")) {
                 statement.execute("set local synchronous_commit = on"); // no replay would bring the tables back
             }
-            for (String sql : SchemaVersions.SHIPPED.asAtFirst(ofOperaton(name))) {
+            for (String sql : OPERATON_STATEMENTS.computeIfAbsent(name, SchemaScripts::ofOperaton)) {
                 statement.execute(sql);
             }
             for (String sql : ownTables) {
@@ -162,9 +165,9 @@ public final class SchemaScripts {
     }
 
     private static List<String> ofOperaton(String product) {
-        return PARTS.stream()
+        return SchemaVersions.SHIPPED.asAtFirst(PARTS.stream()
                 .flatMap(part -> script(OPERATON + "activiti." + product + ".create." + part + ".sql").stream())
-                .toList();
+                .toList());
     }
 
     /** The statements of a script; none if the product has no such part. */
