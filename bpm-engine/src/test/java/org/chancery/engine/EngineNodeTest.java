@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.chancery.engine.casework.LicenceParts;
 import org.chancery.engine.trial.InMemoryLedger;
+import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.PersonKeys;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +48,7 @@ class EngineNodeTest {
 
     @BeforeEach
     void overALedgerInMemory() {
-        node = new LicenceNode(folder);
+        node = new LicenceNode(folder, TrialDatabase.emptyIn(folder));
     }
 
     @Test

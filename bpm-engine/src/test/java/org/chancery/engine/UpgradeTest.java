@@ -104,7 +104,7 @@ class UpgradeTest {
 
     private List<String> newCellsOfTasks(int node) throws SQLException {
         List<String> cells = new ArrayList<>();
-        try (Connection connection = TrialDatabase.connect(TrialDatabase.in(folder(node)));
+        try (Connection connection = TrialDatabase.connect(TrialDatabase.emptyIn(folder(node)));
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("select A_ from ACT_RU_TASK")) {
             while (rows.next()) {
@@ -216,7 +216,7 @@ class UpgradeTest {
     }
 
     private void behindItsBack(String sql) throws SQLException {
-        try (Connection connection = TrialDatabase.connect(TrialDatabase.in(folder(1)));
+        try (Connection connection = TrialDatabase.connect(TrialDatabase.emptyIn(folder(1)));
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
@@ -235,7 +235,7 @@ class UpgradeTest {
     }
 
     private String url(int node) {
-        return TrialDatabase.in(folder(node)) instanceof EngineConfig.Database.Postgres server ? server.url() : "";
+        return TrialDatabase.emptyIn(folder(node)) instanceof EngineConfig.Database.Postgres server ? server.url() : "";
     }
 
     /** The first node leads; the others read the same leaves, and may not append. */

@@ -1,13 +1,10 @@
 package org.chancery.engine.casework;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -26,11 +23,8 @@ import org.chancery.engine.Models;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.Work;
-import org.chancery.engine.gate.CaseNames;
-import org.chancery.engine.gate.LeafMarks;
 import org.chancery.engine.gate.SharedMappings;
-import org.chancery.engine.register.RegisterTables;
-import org.chancery.engine.replay.SchemaChanges;
+import org.chancery.engine.replay.SchemaScripts;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TrialDatabase;
@@ -54,7 +48,7 @@ public final class BareEngine implements AutoCloseable {
     public static final Actor ANALYST = person("p-analyst", "it", Role.ANALYST);
 
     private final Optional<EngineConfig.Database.Postgres> server =
-            TrialDatabase.POSTGRES ? Optional.of(TrialDatabase.empty()) : Optional.empty();
+            TrialDatabase.POSTGRES ? Optional.of(TrialDatabase.withSchema()) : Optional.empty();
     private final String url = server.map(EngineConfig.Database.Postgres::url)
             .orElseGet(() -> "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000");
     private final String user = server.map(EngineConfig.Database.Postgres::user).orElse("sa");
@@ -77,14 +71,16 @@ public final class BareEngine implements AutoCloseable {
         configuration.setJdbcUrl(url);
         configuration.setJdbcUsername(user);
         server.ifPresent(postgres -> configuration.setJdbcDriver("org.postgresql.Driver"));
-        configuration.setDatabaseSchemaUpdate(ProcessEngineConfiguration.DB_SCHEMA_UPDATE_TRUE);
+        configuration.setDatabaseSchemaUpdate(ProcessEngineConfiguration.DB_SCHEMA_UPDATE_FALSE);
         configuration.setHistory(ProcessEngineConfiguration.HISTORY_FULL);
         configuration.setIdGenerator(new StrongUuidGenerator());
         configuration.setJobExecutorActivate(false);
         configuration.setMetricsEnabled(false);
         configuration.getProcessEnginePlugins().add(casework.plugin());
+        if (server.isEmpty()) {
+            createSchema();
+        }
         engine = configuration.buildProcessEngine();
-        createTables();
         faces = casework.open(
                 configuration,
                 new InMemoryLedger(),
@@ -128,24 +124,11 @@ public final class BareEngine implements AutoCloseable {
                 .orElseThrow();
     }
 
-    private void createTables() {
-        try (Connection connection = connection();
-                Statement statement = connection.createStatement();
-                InputStream cases = Casework.class.getResourceAsStream("/org/chancery/engine/schema/10-cases.sql")) {
-            String script = new String(cases.readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?m)^--.*$", "");
-            for (String sql : script.split(";")) {
-                if (!sql.isBlank()) {
-                    statement.execute(sql);
-                }
-            }
-            for (List<String> tables : List.of(RegisterTables.DDL, CaseNames.DDL, LeafMarks.DDL)) {
-                for (String sql : tables) {
-                    statement.execute(sql);
-                }
-            }
+    private void createSchema() {
+        try (Connection connection = connection()) {
             connection.setAutoCommit(false);
-            SchemaChanges.make(connection);
-        } catch (SQLException | IOException e) {
+            new SchemaScripts().create(connection);
+        } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
     }

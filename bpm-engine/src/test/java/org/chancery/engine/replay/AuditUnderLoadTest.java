@@ -32,7 +32,7 @@ class AuditUnderLoadTest {
 
     @BeforeEach
     void start() throws Exception {
-        node = new TestNode(ledger, TestNode.emptyDatabase(), this::at);
+        node = new TestNode(ledger, TestNode.newDatabase(), this::at);
         slow = Thread.ofPlatform().unstarted(() -> note("slow"));
         slow.start();
         assertThat(hangs.await(60, TimeUnit.SECONDS)).isTrue();

@@ -133,7 +133,7 @@ class KeeperTest extends OneNode {
     @Test
     void aLateAnswerOfTheOthersLeavesTheGateOpen() throws Exception {
         InMemoryLedger others = new InMemoryLedger();
-        try (TestNode patient = new TestNode(others, TestNode.emptyDatabase(), List.of(), Duration.ofMinutes(10))) {
+        try (TestNode patient = new TestNode(others, TestNode.newDatabase(), List.of(), Duration.ofMinutes(10))) {
             long before = others.head().size();
             others.quorum(false);
             keeperLooksTwice(others);

@@ -25,7 +25,7 @@ abstract class OneNode {
 
     @BeforeEach
     void start() throws Exception {
-        node = new TestNode(ledger, TestNode.emptyDatabase());
+        node = new TestNode(ledger, TestNode.newDatabase());
         deploy();
     }
 

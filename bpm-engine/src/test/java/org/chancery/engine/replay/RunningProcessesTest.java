@@ -32,7 +32,7 @@ class RunningProcessesTest {
 
     @BeforeEach
     void start() throws Exception {
-        node = new TestNode(ledger, TestNode.emptyDatabase());
+        node = new TestNode(ledger, TestNode.newDatabase());
         node.engine
                 .getRepositoryService()
                 .createDeployment()

@@ -110,6 +110,11 @@ public final class TestNode implements AutoCloseable {
         return TrialDatabase.POSTGRES ? NodeDatabase.open(TrialDatabase.empty()) : H2Pool.scratch();
     }
 
+    /** Like {@link #emptyDatabase}, but copied from the schema template on PostgreSQL. Not for further tables. */
+    public static HikariDataSource newDatabase() {
+        return TrialDatabase.POSTGRES ? NodeDatabase.open(TrialDatabase.withSchema()) : H2Pool.scratch();
+    }
+
     /** Every row of every gated table: table, then key, then values as text. */
     public static Map<String, Map<String, String>> rows(HikariDataSource database, Gate gate) throws SQLException {
         Map<String, Map<String, String>> all = new TreeMap<>();

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.h2.H2Folder;
+import org.chancery.engine.replay.SchemaScripts;
 
 /**
  * The database product that a run of tests is for: H2, or PostgreSQL if the system property {@code chancery.database}
@@ -33,8 +34,18 @@ public final class TrialDatabase {
         return !POSTGRES || PostgresServer.installedOrDemanded();
     }
 
-    /** The database of a node whose files are in this folder: the same one each time, empty at first. */
+    /**
+     * The database of a node whose files are in this folder: the same one each time. On PostgreSQL it starts as a copy
+     * of the schema template. On H2, where creating the schema is cheap, it starts empty.
+     */
     public static EngineConfig.Database in(Path folder) {
+        return POSTGRES
+                ? BY_FOLDER.computeIfAbsent(folder.toAbsolutePath(), path -> withSchema())
+                : new EngineConfig.Database.H2(folder);
+    }
+
+    /** Like {@link #in}, but the database starts without tables on both products. For tests of the first start. */
+    public static EngineConfig.Database emptyIn(Path folder) {
         return POSTGRES ? onServer(folder) : new EngineConfig.Database.H2(folder);
     }
 
@@ -45,11 +56,19 @@ public final class TrialDatabase {
 
     /** An empty PostgreSQL database that no test has had. */
     public static EngineConfig.Database.Postgres empty() {
-        String name = "trial" + COUNT.incrementAndGet();
+        return create("trial" + COUNT.incrementAndGet(), "template1");
+    }
+
+    /** A new PostgreSQL database with the product's tables and no genesis record, copied from a template. */
+    public static EngineConfig.Database.Postgres withSchema() {
+        return create("trial" + COUNT.incrementAndGet(), SchemaTemplate.NAME);
+    }
+
+    private static EngineConfig.Database.Postgres create(String name, String template) {
         try (Connection connection =
                         DriverManager.getConnection(Server.RUNNING.url("postgres"), PostgresServer.USER, "");
                 Statement statement = connection.createStatement()) {
-            statement.execute("create database " + name);
+            statement.execute("create database " + name + " template " + template);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
@@ -69,6 +88,22 @@ public final class TrialDatabase {
                 DriverManager.getConnection(new H2Folder(h2.folder()).url() + ";TIME ZONE=UTC", "sa", "");
             case EngineConfig.Database.Postgres pg -> DriverManager.getConnection(pg.url(), pg.user(), pg.password());
         };
+    }
+
+    /** The template database, created on first use. */
+    private static final class SchemaTemplate {
+
+        private static final String NAME = prepare("schema_template");
+
+        private static String prepare(String name) {
+            try (Connection connection = connect(create(name, "template1"))) {
+                connection.setAutoCommit(false);
+                new SchemaScripts().create(connection);
+                return name;
+            } catch (SQLException e) {
+                throw new IllegalStateException(e);
+            }
+        }
     }
 
     /** Started when the first test asks. */
