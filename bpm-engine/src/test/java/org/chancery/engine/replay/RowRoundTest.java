@@ -56,12 +56,15 @@ class RowRoundTest {
         node.close();
     }
 
-    /** Some commits hang behind their leaf while others go by. */
+    /**
+     * Some commits hang behind their leaf while others go by. The delays also limit the write rate: each round has to
+     * replay what was written meanwhile, and takes seconds if the writers use all of the CPU.
+     */
     private void at(GateSteps.Step step, Entry record) {
         if (slow && step == GateSteps.Step.BEFORE_COMMIT) {
             int millis;
             synchronized (delays) {
-                millis = delays.nextInt(4) == 0 ? delays.nextInt(30) : 0;
+                millis = delays.nextBoolean() ? delays.nextInt(80) : 0;
             }
             LockSupport.parkNanos(millis * 1_000_000L);
         }

@@ -210,6 +210,7 @@ public final class PostgresServer implements AutoCloseable {
                 "fsync=off",
                 "full_page_writes=off",
                 "max_connections=300",
+                "deadlock_timeout=100ms", // concurrent writers in tests deadlock often
                 "max_wal_size=256MB");
     }
 
