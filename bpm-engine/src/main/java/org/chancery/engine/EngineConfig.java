@@ -23,6 +23,7 @@ import org.chancery.ledger.NodeKey;
  * @param channels through which notices are sent while this node leads
  * @param documents which may be attached to cases
  * @param directDeployment whether one analyst may deploy alone, without an {@linkplain Enactments enactment}
+ * @param timers how often background tasks run
  */
 public record EngineConfig(
         String nodeId,
@@ -36,7 +37,8 @@ public record EngineConfig(
         long snapshotEach,
         List<NoticeChannel> channels,
         DocumentRules documents,
-        boolean directDeployment) {
+        boolean directDeployment,
+        TimerSettings timers) {
 
     private static final long SNAPSHOT_EACH = 10_000;
 
@@ -66,7 +68,8 @@ public record EngineConfig(
                 SNAPSHOT_EACH,
                 List.of(),
                 DocumentRules.USUAL,
-                true);
+                true,
+                TimerSettings.DEFAULT);
     }
 
     /** The same node, that signs its records with this key. */
@@ -83,7 +86,8 @@ public record EngineConfig(
                 snapshotEach,
                 channels,
                 documents,
-                directDeployment);
+                directDeployment,
+                timers);
     }
 
     /** The same node under another name. */
@@ -100,7 +104,8 @@ public record EngineConfig(
                 snapshotEach,
                 channels,
                 documents,
-                directDeployment);
+                directDeployment,
+                timers);
     }
 
     /** The same node, that keeps in this folder what belongs to its database. */
@@ -117,7 +122,8 @@ public record EngineConfig(
                 snapshotEach,
                 channels,
                 documents,
-                directDeployment);
+                directDeployment,
+                timers);
     }
 
     /** The same node, that takes a snapshot each time the ledger has so many leaves more; for trials. */
@@ -134,7 +140,8 @@ public record EngineConfig(
                 leaves,
                 channels,
                 documents,
-                directDeployment);
+                directDeployment,
+                timers);
     }
 
     /** The same node, that sends notices through these channels. */
@@ -151,7 +158,8 @@ public record EngineConfig(
                 snapshotEach,
                 ways,
                 documents,
-                directDeployment);
+                directDeployment,
+                timers);
     }
 
     /** The same node, that takes in documents by these rules. */
@@ -168,7 +176,8 @@ public record EngineConfig(
                 snapshotEach,
                 channels,
                 rules,
-                directDeployment);
+                directDeployment,
+                timers);
     }
 
     /** The same node, on which one analyst may deploy alone, or may not. */
@@ -185,7 +194,26 @@ public record EngineConfig(
                 snapshotEach,
                 channels,
                 documents,
-                allowed);
+                allowed,
+                timers);
+    }
+
+    /** Returns a copy that runs its background tasks at these intervals. */
+    public EngineConfig withTimers(TimerSettings intervals) {
+        return new EngineConfig(
+                nodeId,
+                database,
+                clock,
+                services,
+                checks,
+                runJobs,
+                recordKey,
+                keptIn,
+                snapshotEach,
+                channels,
+                documents,
+                directDeployment,
+                intervals);
     }
 
     /** The same node, for the engine of one shard: a further one has a folder, or a schema, of its own. */
@@ -212,7 +240,8 @@ public record EngineConfig(
                 snapshotEach,
                 channels,
                 documents,
-                directDeployment);
+                directDeployment,
+                timers);
     }
 
     /** How the office counts days; empty if none of its services starts clocks. */

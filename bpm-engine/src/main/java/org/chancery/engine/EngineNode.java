@@ -123,7 +123,8 @@ public final class EngineNode implements Engine {
                     caches,
                     deploying,
                     faces.rounds(),
-                    config.runJobs() ? Optional.of(settings.getJobExecutor()) : Optional.empty()));
+                    config.runJobs() ? Optional.of(settings.getJobExecutor()) : Optional.empty(),
+                    config.timers().jobPolling()));
             if (standby) {
                 Rehearsal.of(settings, faces.models());
             }

@@ -296,7 +296,7 @@ public final class Casework {
                         ledger.members()
                                 .map(members ->
                                         new NodeDesk(transactions, config.clock(), members.roster(), upgrades))),
-                new Rounds(rounds),
+                new Rounds(rounds, config.timers().rounds()),
                 readAhead,
                 // new models may name work that nodes of the last release do not have
                 () -> upgrades.whenNewest(() -> deployServices(commencement, transactions)),

@@ -14,18 +14,17 @@ import org.slf4j.LoggerFactory;
 public final class Rounds implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
-    private static final Duration BETWEEN = Duration.ofSeconds(5);
 
     private final List<Runnable> stops;
     private final ScheduledExecutorService rounds;
     private volatile boolean open;
 
     /** @param stops each may be run again at any time */
-    Rounds(List<Runnable> stops) {
+    Rounds(List<Runnable> stops, Duration interval) {
         this.stops = List.copyOf(stops);
         this.rounds = Executors.newSingleThreadScheduledExecutor(
                 round -> Thread.ofPlatform().daemon().name("rounds").unstarted(round));
-        rounds.scheduleWithFixedDelay(this::round, BETWEEN.toSeconds(), BETWEEN.toSeconds(), TimeUnit.SECONDS);
+        rounds.scheduleWithFixedDelay(this::round, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** This node may write: whatever was left is taken up at once. */

@@ -1,5 +1,6 @@
 package org.chancery.engine.casework;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.replay.EngineCaches;
@@ -7,16 +8,14 @@ import org.chancery.engine.replay.Keeper;
 import org.operaton.bpm.engine.impl.jobexecutor.JobExecutor;
 
 /** Jobs run, and rounds are made, only while the gate is open. */
-public record WhileOpen(EngineCaches caches, Deploying deploying, Rounds rounds, Optional<JobExecutor> jobs)
+public record WhileOpen(
+        EngineCaches caches, Deploying deploying, Rounds rounds, Optional<JobExecutor> jobs, Duration jobPolling)
         implements Keeper.Dependants {
-
-    private static final int JOB_WAIT_MILLIS = 500;
-    private static final long JOB_MAX_WAIT_MILLIS = 5_000;
 
     public WhileOpen {
         jobs.ifPresent(executor -> {
-            executor.setWaitTimeInMillis(JOB_WAIT_MILLIS);
-            executor.setMaxWait(JOB_MAX_WAIT_MILLIS);
+            executor.setWaitTimeInMillis(Math.toIntExact(jobPolling.dividedBy(10).toMillis()));
+            executor.setMaxWait(jobPolling.toMillis());
         });
     }
 

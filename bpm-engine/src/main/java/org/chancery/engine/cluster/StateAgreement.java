@@ -30,7 +30,6 @@ public final class StateAgreement {
     private static final Logger LOG = LoggerFactory.getLogger(StateAgreement.class);
     private static final String TOPIC = "state-hash";
     private static final Duration ANSWER = Duration.ofSeconds(2);
-    private static final Duration BETWEEN = Duration.ofSeconds(10);
     private static final Duration LASTING = Duration.ofMinutes(1);
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -38,16 +37,22 @@ public final class StateAgreement {
     private final Supplier<List<StateHash>> own;
     private final InstantSource clock;
     private final SortedMap<String, Agreement> found = new ConcurrentSkipListMap<>();
-    private long asked = System.nanoTime() - BETWEEN.toNanos();
+    private final Duration interval;
+    private long asked;
 
     /** What one node tells another. @param states its last ones, the newest last */
     private record Told(String node, List<StateHash> states) {}
 
-    /** @param own hashes of this node's last states, the newest last */
-    public StateAgreement(Members members, Supplier<List<StateHash>> own, InstantSource clock) {
+    /**
+     * @param own hashes of this node's last states, the newest last
+     * @param interval shortest time between two requests to the leader
+     */
+    public StateAgreement(Members members, Supplier<List<StateHash>> own, InstantSource clock, Duration interval) {
         this.members = members;
         this.own = own;
         this.clock = clock;
+        this.interval = interval;
+        this.asked = System.nanoTime() - interval.toNanos();
         members.answer(TOPIC, this::answer);
     }
 
@@ -63,7 +68,7 @@ public final class StateAgreement {
      */
     public synchronized List<String> ask() {
         Optional<String> leader = members.leader().filter(name -> !name.equals(members.self()));
-        if (leader.isEmpty() || System.nanoTime() - asked < BETWEEN.toNanos()) {
+        if (leader.isEmpty() || System.nanoTime() - asked < interval.toNanos()) {
             return List.of();
         }
         asked = System.nanoTime();

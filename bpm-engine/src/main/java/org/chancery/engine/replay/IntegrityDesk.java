@@ -13,6 +13,7 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Integrity;
 import org.chancery.engine.StateHash;
+import org.chancery.engine.TimerSettings;
 import org.chancery.engine.cluster.Restorations;
 import org.chancery.engine.cluster.StateAgreement;
 import org.chancery.engine.gate.Gate;
@@ -63,10 +64,11 @@ public final class IntegrityDesk implements Integrity, AutoCloseable {
             Keeper keeper,
             Restorations restorations,
             Runnable reached) {
+        TimerSettings timers = config.timers();
         SelfCheck check = new SelfCheck(
-                ledger, database, gate, config.clock(), config.stateFolder().map(LedgerState::in));
+                ledger, database, gate, config.clock(), config.stateFolder().map(LedgerState::in), timers.selfCheck());
         Optional<StateAgreement> others =
-                ledger.members().map(members -> new StateAgreement(members, check::states, config.clock()));
+                ledger.members().map(members -> new StateAgreement(members, check::states, config.clock(), timers.stateAgreement()));
         Optional<RestorationNote> note = config.stateFolder().map(RestorationNote::new);
         Optional<Snapshots> snapshots = snapshots(config, ledger);
         check.start(

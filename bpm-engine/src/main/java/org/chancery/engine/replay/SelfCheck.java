@@ -33,7 +33,6 @@ public final class SelfCheck implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SelfCheck.class);
 
-    private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(20);
     private static final Duration BETWEEN_SAVES = Duration.ofSeconds(30);
     private static final Duration ENDING = Duration.ofSeconds(30);
     private static final long TICK_MILLIS = 500;
@@ -56,6 +55,7 @@ public final class SelfCheck implements AutoCloseable {
     private final Gate gate;
     private final InstantSource clock;
     private final Optional<Path> file;
+    private final Duration interval;
     private final Thread thread;
 
     private volatile boolean stopped;
@@ -83,13 +83,16 @@ public final class SelfCheck implements AutoCloseable {
     /**
      * @param database the real one, not gated
      * @param file where to keep the ledger's state; in memory if there is none
+     * @param interval time between the starts of two rounds
      */
-    public SelfCheck(Ledger ledger, DataSource database, Gate gate, InstantSource clock, Optional<Path> file) {
+    public SelfCheck(
+            Ledger ledger, DataSource database, Gate gate, InstantSource clock, Optional<Path> file, Duration interval) {
         this.ledger = ledger;
         this.database = database;
         this.gate = gate;
         this.clock = clock;
         this.file = file;
+        this.interval = interval;
         this.thread = Thread.ofPlatform()
                 .name("self-check")
                 .daemon()
@@ -169,11 +172,11 @@ public final class SelfCheck implements AutoCloseable {
 
     private void rounds() throws SQLException {
         SharedMoment moment = new SharedMoment(database, gate.held(), state);
-        long lastBegun = System.nanoTime() - BETWEEN_ROUNDS.toNanos();
+        long lastBegun = System.nanoTime() - interval.toNanos();
 
         while (!stopped && !state.isLost()) {
             follow();
-            if (isWanted() || wasRestored() || since(lastBegun).compareTo(BETWEEN_ROUNDS) >= 0) {
+            if (isWanted() || wasRestored() || since(lastBegun).compareTo(interval) >= 0) {
                 lastBegun = System.nanoTime();
                 round(new RowRound(moment, state));
                 anew = false;

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.Integrity.Agreement;
 import org.chancery.engine.StateHash;
+import org.chancery.engine.TimerSettings;
 import org.chancery.engine.trial.TrialLine;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class StateAgreementTest {
     }
 
     private StateAgreement node(String name, StateHash... states) {
-        return new StateAgreement(new TrialLine(name, answerers), () -> List.of(states), () -> NOW);
+        return new StateAgreement(new TrialLine(name, answerers), () -> List.of(states), () -> NOW, TimerSettings.DEFAULT.stateAgreement());
     }
 
     @Test

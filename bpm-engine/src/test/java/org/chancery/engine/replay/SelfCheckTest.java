@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.EachDatabase;
+import org.chancery.engine.TimerSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +26,7 @@ class SelfCheckTest extends OneNode {
     @Test
     void aFileThatWasClosedIsOpenedAgain() throws Exception {
         Optional<Path> file = Optional.of(folder.resolve("state.mv.db"));
-        try (SelfCheck check = new SelfCheck(ledger, node.database, node.gate, Clock.systemUTC(), file)) {
+        try (SelfCheck check = new SelfCheck(ledger, node.database, node.gate, Clock.systemUTC(), file, TimerSettings.DEFAULT.selfCheck())) {
             check.start(List::of, state -> {});
             check.await(PATIENCE);
             Instant before = check.last().orElseThrow().ended();
