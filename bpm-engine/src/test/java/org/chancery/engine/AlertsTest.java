@@ -24,6 +24,7 @@ import org.chancery.engine.Alerts.Breach;
 import org.chancery.engine.Alerts.State;
 import org.chancery.engine.Alerts.Step;
 import org.chancery.engine.casework.BareEngine;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.ledger.Judge;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,7 +64,7 @@ class AlertsTest {
         LicenceNode node = new LicenceNode(folder);
         ServiceBundle jam = new ServiceBundle("jam", BareEngine.files("jam.bpmn", PROCESS), Map.of());
         engine = EngineNode.start(
-                new EngineConfig("engine-1", node.where(), TIME, List.of(jam), Map.of(), true), node.ledger, node.keys);
+                new EngineConfig("engine-1", node.where(), TIME, List.of(jam), Map.of(), true).withTimers(TestTimers.FAST), node.ledger, node.keys);
         engine.workplace().duties().enrol(List.of(WANG, ZHAO, AMR_LI));
         alerts = engine.controlRoom().alerts();
         dispatch = engine.controlRoom().dispatch();

@@ -13,7 +13,7 @@ final class InboxOffice implements AutoCloseable {
     private Engine engine;
 
     InboxOffice(Path folder) {
-        node = new LicenceNode(folder);
+        node = new LicenceNode(folder).withFastTimers();
         engine = node.start(node.keys, ListedPermits.bundle());
     }
 

@@ -44,7 +44,7 @@ class InboxReadingTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        node = new LicenceNode(folder);
+        node = new LicenceNode(folder).withFastTimers();
         engine = node.start(node.keys, ListedPermits.bundle());
     }
 

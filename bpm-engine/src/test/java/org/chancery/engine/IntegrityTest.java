@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -173,7 +174,14 @@ class IntegrityTest {
     /** Nobody asks: it is found by itself. */
     @Test
     void withinAMinuteItIsFound() throws Exception {
-        try (Engine engine = start()) {
+        TimerSettings defaults = TimerSettings.DEFAULT;
+        assertThat(defaults.selfCheck())
+                .as("the default interval leaves half a minute for the comparison itself")
+                .isLessThanOrEqualTo(Duration.ofSeconds(30));
+        TimerSettings frequentChecks = new TimerSettings(
+                defaults.rounds(), defaults.jobPolling(), Duration.ofSeconds(1), defaults.stateAgreement());
+        EngineConfig config = node.config(LicenceParts.bundle()).keepingIn(folder).withTimers(frequentChecks);
+        try (Engine engine = EngineNode.start(config, node.ledger, node.keys)) {
             apply(engine, "a");
             nothingDiffers(engine);
             behindTheEngine("update CH_CASE set TITLE_ = '假公司'");

@@ -33,6 +33,7 @@ import org.chancery.engine.Operations.Ground;
 import org.chancery.engine.Operations.Request;
 import org.chancery.engine.Operations.State;
 import org.chancery.engine.casework.BareEngine;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.ledger.Entry;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Quorum;
@@ -107,7 +108,7 @@ class JobFailoverIT extends OnThreeNodes {
                 new EngineConfig.Database.H2(folder(node).resolve("engine"));
         EngineConfig config = new EngineConfig(
                         "engine-" + node, database, Clock.systemUTC(), List.of(bundle), Map.of(), true)
-                .notifying(List.of(post.channel("mail")));
+                .notifying(List.of(post.channel("mail"))).withTimers(TestTimers.FAST);
         Ledger ledger = stalling(node, quorum.ledger());
         nodes.put(node, new Node(quorum, ShardedEngine.start(config, ledger, quorum.personKeys())));
     }

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import org.chancery.engine.casework.LicenceParts;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.KeysInMemory;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.NodeKey;
 import org.chancery.ledger.PersonKeys;
@@ -32,6 +33,7 @@ final class LicenceNode {
     final KeysInMemory keys;
     private final Path folder;
     private final EngineConfig.Database where;
+    private TimerSettings timers = TimerSettings.DEFAULT;
 
     /** On a database of the product that this run of tests is for. */
     LicenceNode(Path folder) {
@@ -52,6 +54,12 @@ final class LicenceNode {
         this.where = where;
         this.ledger = ledger;
         this.keys = keys;
+    }
+
+    /** Uses {@link TestTimers#FAST} from the next start on. */
+    LicenceNode withFastTimers() {
+        timers = TestTimers.FAST;
+        return this;
     }
 
     EngineConfig.Database where() {
@@ -90,7 +98,8 @@ final class LicenceNode {
     }
 
     EngineConfig config(ServiceBundle service) {
-        return new EngineConfig("engine-1", where, Clock.systemUTC(), List.of(service), LicenceParts.checks(), true);
+        return new EngineConfig("engine-1", where, Clock.systemUTC(), List.of(service), LicenceParts.checks(), true)
+                .withTimers(timers);
     }
 
     static String apply(Engine engine, String key) {

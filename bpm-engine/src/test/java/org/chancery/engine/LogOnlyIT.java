@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Quorum;
@@ -122,7 +123,7 @@ class LogOnlyIT {
 
     private void startEngine(int node) {
         Quorum quorum = startVoter(node);
-        EngineConfig config = Moving.config("engine-" + node, temp.resolve("engine-" + node), context -> {});
+        EngineConfig config = Moving.config("engine-" + node, temp.resolve("engine-" + node), context -> {}).withTimers(TestTimers.FAST);
         engines.put(node, ShardedEngine.start(config, quorum.ledger(), quorum.personKeys()));
         quorum.ledger().witnesses().judge(engines.get(node)::judge);
     }

@@ -5,15 +5,13 @@ import static org.chancery.engine.casework.BareEngine.ADMIN;
 
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.InMemorySides;
 import org.chancery.engine.trial.KeysInMemory;
+import org.chancery.engine.trial.TestTimers;
 
 /** A node that offers {@link Moving}, over ledgers and keys in memory that outlive it. The shard east has the districts 31…. */
 final class MovingNode implements AutoCloseable {
@@ -39,7 +37,7 @@ final class MovingNode implements AutoCloseable {
     /** On empty databases: what it knows, it has from the ledgers. */
     void start() {
         Path anew = folder.resolve(UUID.randomUUID().toString());
-        engine = ShardedEngine.start(Moving.config("engine-1", anew, context -> welcome.run(context)), main, keys);
+        engine = ShardedEngine.start(Moving.config("engine-1", anew, context -> welcome.run(context)).withTimers(TestTimers.FAST), main, keys);
     }
 
     ShardedEngine engine() {
@@ -54,19 +52,6 @@ final class MovingNode implements AutoCloseable {
         return shard.equals(Shards.MAIN)
                 ? main
                 : (InMemoryLedger) sides.ledger(shard).orElseThrow();
-    }
-
-    /** A leader that is elected anew goes its round at once, so nobody has to wait for the next one. */
-    void until(String what, BooleanSupplier condition) throws InterruptedException {
-        AtomicInteger looks = new AtomicInteger();
-        LicenceNode.until(what, () -> {
-            boolean holds = condition.getAsBoolean();
-            int look = looks.incrementAndGet();
-            if (!holds && Integer.bitCount(look) == 1) {
-                List.of(main, ledger(EAST)).forEach(InMemoryLedger::nextTerm);
-            }
-            return holds;
-        });
     }
 
     /** Each database is what its ledger says (I3), and all that a ledger says is lawful (I5). */

@@ -22,6 +22,7 @@ import org.chancery.engine.casework.LicenceParts;
 import org.chancery.engine.image.SchemaVersions;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.engine.trial.PostgresServer;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -46,7 +47,7 @@ public final class NodeOfThisRelease implements ReleasedNode {
         String name = folder.getFileName().toString();
         this.config = new EngineConfig(name, where, Clock.systemUTC(), List.of(service()), LicenceParts.checks(), false)
                 .keepingIn(folder)
-                .snapshottingEach(SNAPSHOT_EACH);
+                .snapshottingEach(SNAPSHOT_EACH).withTimers(TestTimers.FAST);
         this.ledger = ledger;
         this.keys = keys;
     }

@@ -24,6 +24,7 @@ import org.chancery.engine.Notices.Notice;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.InMemorySides;
 import org.chancery.engine.trial.KeysInMemory;
+import org.chancery.engine.trial.TestTimers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -214,7 +215,7 @@ class NoticesTest {
             throws InterruptedException {
         InMemoryLedger main = new InMemoryLedger();
         main.sides(new InMemorySides());
-        EngineConfig config = Moving.config("engine-1", folder, context -> {}).notifying(List.of(post.channel("mail")));
+        EngineConfig config = Moving.config("engine-1", folder, context -> {}).notifying(List.of(post.channel("mail"))).withTimers(TestTimers.FAST);
         try (ShardedEngine engine = ShardedEngine.start(config, main, new KeysInMemory())) {
             engine.shards().add(ADMIN, "east", Set.of("31"));
             Moving.PATIENT.on(() -> engine.shards().engine("east")); // it starts by itself

@@ -19,6 +19,7 @@ import org.chancery.engine.Cases.Status;
 import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.KeysInMemory;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Judge;
 
@@ -122,7 +123,7 @@ final class Permit implements AutoCloseable {
         EngineConfig.Database database =
                 TrialDatabase.in(folder.resolve(UUID.randomUUID().toString()));
         return EngineNode.start(
-                new EngineConfig("engine-1", database, clock, List.of(bundle), Map.of(), false).notifying(channels),
+                new EngineConfig("engine-1", database, clock, List.of(bundle), Map.of(), false).notifying(channels).withTimers(channels.isEmpty() ? TimerSettings.DEFAULT : TestTimers.FAST),
                 ledger,
                 keys);
     }

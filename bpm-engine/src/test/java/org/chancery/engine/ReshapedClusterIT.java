@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.chancery.engine.casework.LicenceParts;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Joining;
 import org.chancery.ledger.LogKeys;
@@ -47,7 +48,7 @@ class ReshapedClusterIT extends OnThreeNodes {
                         List.of(LicenceParts.bundle(), Errand.bundle()),
                         LicenceParts.checks(),
                         true)
-                .snapshottingEach(32);
+                .snapshottingEach(32).withTimers(TestTimers.FAST);
         nodes.put(node, new Node(quorum, EngineNode.start(config, quorum.ledger(), quorum.personKeys())));
     }
 

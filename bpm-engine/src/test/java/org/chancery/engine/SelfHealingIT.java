@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.engine.casework.LicenceParts;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Quorum;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class SelfHealingIT extends OnThreeNodes {
                                 List.of(LicenceParts.bundle()),
                                 LicenceParts.checks(),
                                 true)
-                        .keepingIn(kept),
+                        .keepingIn(kept).withTimers(TestTimers.FAST),
                 quorum.ledger(),
                 quorum.personKeys());
         quorum.ledger().witnesses().judge(engine::judge);

@@ -10,6 +10,7 @@ import static org.chancery.engine.casework.BareEngine.AUDITOR;
 import static org.chancery.engine.casework.BareEngine.FOUNDER;
 
 import java.util.stream.Stream;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.ledger.Quorum;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ class ShardedClusterIT extends OnThreeNodes {
     @Override
     void start(int node) {
         Quorum quorum = Quorum.start(config(node));
-        EngineConfig config = Moving.config("engine-" + node, folder(node).resolve("engine"), context -> {});
+        EngineConfig config = Moving.config("engine-" + node, folder(node).resolve("engine"), context -> {}).withTimers(TestTimers.FAST);
         nodes.put(node, new Node(quorum, ShardedEngine.start(config, quorum.ledger(), quorum.personKeys())));
     }
 

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.chancery.engine.casework.LicenceParts;
 import org.chancery.engine.trial.PostgresServer;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Members;
@@ -57,7 +58,7 @@ class StandbyIT extends OnThreeNodes {
                                 LicenceParts.checks(),
                                 true)
                         .keepingIn(folder(node).resolve("engine"))
-                        .snapshottingEach(50),
+                        .snapshottingEach(50).withTimers(TestTimers.FAST),
                 quorum.ledger(),
                 quorum.personKeys());
         quorum.ledger().witnesses().judge(engine::judge);

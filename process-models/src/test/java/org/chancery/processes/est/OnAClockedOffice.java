@@ -28,6 +28,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Tasks.Task;
 import org.chancery.engine.Work;
 import org.chancery.engine.trial.Insistence;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
@@ -81,7 +82,7 @@ abstract class OnAClockedOffice {
                         clock,
                         List.of(bundle(legal)),
                         EstChecks.all(clock, legal),
-                        false),
+                        false).withTimers(TestTimers.FAST),
                 quorum.ledger(),
                 quorum.personKeys());
     }
