@@ -28,6 +28,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.chancery.engine.casework.LicenceParts;
+import org.chancery.engine.trial.PostgresServer;
+import org.chancery.engine.trial.TestTimers;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Members;
@@ -58,7 +60,7 @@ class StandbyIT extends OnThreeNodes {
                                 LicenceParts.checks(),
                                 true)
                         .keepingIn(folder(node).resolve("engine"))
-                        .snapshottingEach(50),
+                        .snapshottingEach(50).withTimers(TestTimers.FAST),
                 quorum.ledger(),
                 quorum.personKeys());
         quorum.ledger().witnesses().judge(engine::judge);
