@@ -1,7 +1,5 @@
 package org.chancery;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Quorum;
 import org.chancery.testkit.TestTierRules;
@@ -14,6 +12,6 @@ class TestTierArchitectureTest {
     void testsFollowTheTierRules() {
         TestTierRules rules =
                 TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class, SpringApplication.class);
-        assertThat(rules.violations(6)).isEmpty();
+        rules.check(6);
     }
 }

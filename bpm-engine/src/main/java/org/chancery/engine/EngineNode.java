@@ -372,6 +372,11 @@ public final class EngineNode implements Engine {
         gate.onForget(memory);
     }
 
+    /** Runs the leader's periodic background tasks now and waits for them. For tests that control the clock. */
+    public void runBackgroundTasks() {
+        faces.rounds().runAndWait();
+    }
+
     /** The process engine itself, for the REST address; everything done with it passes the gate too. */
     public ProcessEngine processEngine() {
         return engine;

@@ -64,7 +64,10 @@ class AlertsTest {
         LicenceNode node = new LicenceNode(folder);
         ServiceBundle jam = new ServiceBundle("jam", BareEngine.files("jam.bpmn", PROCESS), Map.of());
         engine = EngineNode.start(
-                new EngineConfig("engine-1", node.where(), TIME, List.of(jam), Map.of(), true).withTimers(TestTimers.FAST), node.ledger, node.keys);
+                new EngineConfig("engine-1", node.where(), TIME, List.of(jam), Map.of(), true)
+                        .withTimers(TestTimers.FAST),
+                node.ledger,
+                node.keys);
         engine.workplace().duties().enrol(List.of(WANG, ZHAO, AMR_LI));
         alerts = engine.controlRoom().alerts();
         dispatch = engine.controlRoom().dispatch();

@@ -60,7 +60,8 @@ class CaseMessagesTest {
     }
 
     private static Cases.Step once(String number, String transition) throws InterruptedException {
-        LicenceNode.until(transition, () -> !steps(node.engine(), number, transition).isEmpty());
+        LicenceNode.until(
+                transition, () -> !steps(node.engine(), number, transition).isEmpty());
         List<Cases.Step> found = steps(node.engine(), number, transition);
         assertThat(found).hasSize(1);
         return found.getFirst();

@@ -14,10 +14,13 @@ import java.util.Optional;
 import org.chancery.engine.Enactments.Rule;
 import org.chancery.engine.Enactments.Terms;
 import org.chancery.ledger.Quorum;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Node;
 
 /** Analysts work at standbys, and the leader that recorded their approval does not live to see its date. */
+@Tag(Suite.CLUSTER)
 class EnactmentClusterIT extends OnThreeNodes {
 
     private final Permits.Time clock = new Permits.Time();

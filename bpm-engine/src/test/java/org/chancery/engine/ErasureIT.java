@@ -45,10 +45,12 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** I6 on a real quorum: two persons of a case are erased, the others stay readable, and every proof still verifies. */
+@KeepInFastTier("I6: erased data is in no file of any voter")
 class ErasureIT {
 
     private static final String LOG = "chancery.test/erasure";

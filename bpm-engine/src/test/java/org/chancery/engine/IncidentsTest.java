@@ -35,8 +35,10 @@ import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Leaf;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.ExternalTaskService;
@@ -83,6 +85,7 @@ class IncidentsTest {
     }
 
     @Test
+    @Tag(Suite.FAULTS)
     void fiveHundredCasesOfABrokenServiceAreOneGroupAndOneRetryDrainsIt() throws InterruptedException {
         List<String> numbers = stuck(500);
         assertThat(causes()).singleElement().satisfies(cause -> {

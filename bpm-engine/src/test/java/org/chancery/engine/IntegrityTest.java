@@ -180,7 +180,8 @@ class IntegrityTest {
                 .isLessThanOrEqualTo(Duration.ofSeconds(30));
         TimerSettings frequentChecks = new TimerSettings(
                 defaults.rounds(), defaults.jobPolling(), Duration.ofSeconds(1), defaults.stateAgreement());
-        EngineConfig config = node.config(LicenceParts.bundle()).keepingIn(folder).withTimers(frequentChecks);
+        EngineConfig config =
+                node.config(LicenceParts.bundle()).keepingIn(folder).withTimers(frequentChecks);
         try (Engine engine = EngineNode.start(config, node.ledger, node.keys)) {
             apply(engine, "a");
             nothingDiffers(engine);

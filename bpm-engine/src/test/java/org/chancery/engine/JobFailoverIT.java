@@ -37,13 +37,16 @@ import org.chancery.engine.trial.TestTimers;
 import org.chancery.ledger.Entry;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Quorum;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.persistence.entity.JobEntity;
 import org.operaton.bpm.engine.runtime.Job;
 
 /** Jobs, timers, escalations, batches and mail run at the leader alone; the next one takes up what a dead one held. */
+@Tag(Suite.CLUSTER)
 class JobFailoverIT extends OnThreeNodes {
 
     private static final String BPMN = """
@@ -108,7 +111,8 @@ class JobFailoverIT extends OnThreeNodes {
                 new EngineConfig.Database.H2(folder(node).resolve("engine"));
         EngineConfig config = new EngineConfig(
                         "engine-" + node, database, Clock.systemUTC(), List.of(bundle), Map.of(), true)
-                .notifying(List.of(post.channel("mail"))).withTimers(TestTimers.FAST);
+                .notifying(List.of(post.channel("mail")))
+                .withTimers(TestTimers.FAST);
         Ledger ledger = stalling(node, quorum.ledger());
         nodes.put(node, new Node(quorum, ShardedEngine.start(config, ledger, quorum.personKeys())));
     }

@@ -22,12 +22,15 @@ import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Signing;
 import org.chancery.ledger.TrialPorts;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes with engines, and a third one that never had a database. */
+@Tag(Suite.CLUSTER)
 class LogOnlyIT {
 
     private static final String ORIGIN = "chancery.test/main";
@@ -123,7 +126,8 @@ class LogOnlyIT {
 
     private void startEngine(int node) {
         Quorum quorum = startVoter(node);
-        EngineConfig config = Moving.config("engine-" + node, temp.resolve("engine-" + node), context -> {}).withTimers(TestTimers.FAST);
+        EngineConfig config = Moving.config("engine-" + node, temp.resolve("engine-" + node), context -> {})
+                .withTimers(TestTimers.FAST);
         engines.put(node, ShardedEngine.start(config, quorum.ledger(), quorum.personKeys()));
         quorum.ledger().witnesses().judge(engines.get(node)::judge);
     }

@@ -37,7 +37,10 @@ final class MovingNode implements AutoCloseable {
     /** On empty databases: what it knows, it has from the ledgers. */
     void start() {
         Path anew = folder.resolve(UUID.randomUUID().toString());
-        engine = ShardedEngine.start(Moving.config("engine-1", anew, context -> welcome.run(context)).withTimers(TestTimers.FAST), main, keys);
+        engine = ShardedEngine.start(
+                Moving.config("engine-1", anew, context -> welcome.run(context)).withTimers(TestTimers.FAST),
+                main,
+                keys);
     }
 
     ShardedEngine engine() {

@@ -47,7 +47,8 @@ public final class NodeOfThisRelease implements ReleasedNode {
         String name = folder.getFileName().toString();
         this.config = new EngineConfig(name, where, Clock.systemUTC(), List.of(service()), LicenceParts.checks(), false)
                 .keepingIn(folder)
-                .snapshottingEach(SNAPSHOT_EACH).withTimers(TestTimers.FAST);
+                .snapshottingEach(SNAPSHOT_EACH)
+                .withTimers(TestTimers.FAST);
         this.ledger = ledger;
         this.keys = keys;
     }

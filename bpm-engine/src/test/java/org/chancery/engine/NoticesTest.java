@@ -215,7 +215,9 @@ class NoticesTest {
             throws InterruptedException {
         InMemoryLedger main = new InMemoryLedger();
         main.sides(new InMemorySides());
-        EngineConfig config = Moving.config("engine-1", folder, context -> {}).notifying(List.of(post.channel("mail"))).withTimers(TestTimers.FAST);
+        EngineConfig config = Moving.config("engine-1", folder, context -> {})
+                .notifying(List.of(post.channel("mail")))
+                .withTimers(TestTimers.FAST);
         try (ShardedEngine engine = ShardedEngine.start(config, main, new KeysInMemory())) {
             engine.shards().add(ADMIN, "east", Set.of("31"));
             Moving.PATIENT.on(() -> engine.shards().engine("east")); // it starts by itself

@@ -14,9 +14,12 @@ import org.chancery.engine.Papers.Party;
 import org.chancery.engine.casework.LicenceParts;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.Quorum;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Papers that were handed in at any node can be read at every other, also when the leader is lost (I2). */
+@Tag(Suite.CLUSTER)
 class PapersOnNodesIT extends OnThreeNodes {
 
     private static final Insistence PATIENT = new Insistence(PATIENCE);

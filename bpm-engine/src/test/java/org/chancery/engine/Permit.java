@@ -123,7 +123,9 @@ final class Permit implements AutoCloseable {
         EngineConfig.Database database =
                 TrialDatabase.in(folder.resolve(UUID.randomUUID().toString()));
         return EngineNode.start(
-                new EngineConfig("engine-1", database, clock, List.of(bundle), Map.of(), false).notifying(channels).withTimers(channels.isEmpty() ? TimerSettings.DEFAULT : TestTimers.FAST),
+                new EngineConfig("engine-1", database, clock, List.of(bundle), Map.of(), false)
+                        .notifying(channels)
+                        .withTimers(channels.isEmpty() ? TimerSettings.DEFAULT : TestTimers.FAST),
                 ledger,
                 keys);
     }

@@ -29,10 +29,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.chancery.engine.trial.PostgresServer;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,7 @@ import org.slf4j.LoggerFactory;
  * A node whose PostgreSQL server dies with commits that it had confirmed and not written. The ledger has them all.
  */
 @Requires(Tool.POSTGRESQL)
+@Tag(Suite.POSTGRES)
 class PostgresCrashIT {
 
     private static PostgresServer server;

@@ -25,10 +25,12 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Receipt;
+import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine on a real quorum of three voters: two of them stop and come back. */
+@KeepInFastTier("I1: the engine changes nothing without a real quorum")
 class QuorumIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

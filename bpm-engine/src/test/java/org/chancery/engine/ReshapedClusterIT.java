@@ -28,10 +28,13 @@ import org.chancery.ledger.LogKeys;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.Roster;
 import org.chancery.ledger.TrialPorts;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** People work while nodes join and leave, and while the log's key is replaced. */
+@Tag(Suite.CLUSTER)
 class ReshapedClusterIT extends OnThreeNodes {
 
     private static final Actor OTHER = new Actor("p-admin-2", "it", Set.of(Actor.Role.ADMINISTRATOR), Set.of());
@@ -48,7 +51,8 @@ class ReshapedClusterIT extends OnThreeNodes {
                         List.of(LicenceParts.bundle(), Errand.bundle()),
                         LicenceParts.checks(),
                         true)
-                .snapshottingEach(32).withTimers(TestTimers.FAST);
+                .snapshottingEach(32)
+                .withTimers(TestTimers.FAST);
         nodes.put(node, new Node(quorum, EngineNode.start(config, quorum.ledger(), quorum.personKeys())));
     }
 

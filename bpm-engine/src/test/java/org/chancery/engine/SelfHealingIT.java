@@ -17,9 +17,12 @@ import org.chancery.engine.casework.LicenceParts;
 import org.chancery.engine.trial.TestTimers;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Quorum;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One of three nodes has a damaged ledger store, or a database that lies: the others carry on, and it is put right. */
+@Tag(Suite.FAULTS)
 class SelfHealingIT extends OnThreeNodes {
 
     private static final String GROUND = "原因是演练中直接改动了数据库";
@@ -39,7 +42,8 @@ class SelfHealingIT extends OnThreeNodes {
                                 List.of(LicenceParts.bundle()),
                                 LicenceParts.checks(),
                                 true)
-                        .keepingIn(kept).withTimers(TestTimers.FAST),
+                        .keepingIn(kept)
+                        .withTimers(TestTimers.FAST),
                 quorum.ledger(),
                 quorum.personKeys());
         quorum.ledger().witnesses().judge(engine::judge);

@@ -10,9 +10,12 @@ import java.util.List;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Suite.CLUSTER)
 class ShardUpgradeIT {
 
     @TempDir

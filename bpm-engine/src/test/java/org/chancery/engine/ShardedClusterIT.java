@@ -12,15 +12,19 @@ import static org.chancery.engine.casework.BareEngine.FOUNDER;
 import java.util.stream.Stream;
 import org.chancery.engine.trial.TestTimers;
 import org.chancery.ledger.Quorum;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes with two shards; people work at one that does not lead the further shard. */
+@Tag(Suite.CLUSTER)
 class ShardedClusterIT extends OnThreeNodes {
 
     @Override
     void start(int node) {
         Quorum quorum = Quorum.start(config(node));
-        EngineConfig config = Moving.config("engine-" + node, folder(node).resolve("engine"), context -> {}).withTimers(TestTimers.FAST);
+        EngineConfig config = Moving.config("engine-" + node, folder(node).resolve("engine"), context -> {})
+                .withTimers(TestTimers.FAST);
         nodes.put(node, new Node(quorum, ShardedEngine.start(config, quorum.ledger(), quorum.personKeys())));
     }
 

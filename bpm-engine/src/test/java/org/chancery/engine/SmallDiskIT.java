@@ -21,14 +21,17 @@ import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole node on a real file system of its own, which somebody else fills. Root alone may mount one. */
 @Requires(Tool.MOUNT)
+@Tag(Suite.FAULTS)
 class SmallDiskIT {
 
     private static final long MEGABYTE = 1 << 20;

@@ -28,15 +28,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.chancery.engine.casework.LicenceParts;
-import org.chancery.engine.trial.PostgresServer;
 import org.chancery.engine.trial.TestTimers;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Members;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.Sealing;
+import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes, each with an engine and a database of its own: people work at any of them, one executes. */
@@ -60,7 +62,8 @@ class StandbyIT extends OnThreeNodes {
                                 LicenceParts.checks(),
                                 true)
                         .keepingIn(folder(node).resolve("engine"))
-                        .snapshottingEach(50).withTimers(TestTimers.FAST),
+                        .snapshottingEach(50)
+                        .withTimers(TestTimers.FAST),
                 quorum.ledger(),
                 quorum.personKeys());
         quorum.ledger().witnesses().judge(engine::judge);
@@ -114,6 +117,7 @@ class StandbyIT extends OnThreeNodes {
     }
 
     @Test
+    @Tag(Suite.CLUSTER)
     void peopleWorkAtStandbysAsAtTheLeader() throws Exception {
         List<Engine> standbys = standbys();
         Engine here = standbys.getFirst();
@@ -174,6 +178,7 @@ class StandbyIT extends OnThreeNodes {
 
     /** Whoever works at any node, the full one too, is served by the next leader; only if all are full is it said. */
     @Test
+    @Tag(Suite.CLUSTER)
     void aLeaderWhoseDiskIsFullIsRelievedByOneWithRoom() throws Exception {
         int full = leader();
         Engine engine = nodes.get(full).engine();
@@ -202,6 +207,7 @@ class StandbyIT extends OnThreeNodes {
 
     /** Before a write could fail its voter is stopped; its engine lives on, and catches up by itself. */
     @Test
+    @Tag(Suite.CLUSTER)
     void aNodeWhoseDiskIsSpentStandsAsideAndComesBack() throws Exception {
         int leading = leader();
         int spent = leading % 3 + 1;
@@ -220,6 +226,7 @@ class StandbyIT extends OnThreeNodes {
 
     /** No node can seal a case by itself: each shows what the witnesses of the others certify. */
     @Test
+    @Tag(Suite.CLUSTER)
     void aCaseIsSealedOnceTheWitnessesOfMostNodesHaveCertifiedIt() throws Exception {
         Engine here = standbys().getFirst();
         String number = here.cases().start(FOUNDER, "licence", LicenceParts.application(), "sealed");
@@ -242,6 +249,7 @@ class StandbyIT extends OnThreeNodes {
 
     /** Nobody who works at another node notices more than a wait: each filing is answered, and each is one case. */
     @Test
+    @KeepInFastTier("I2: work survives the death of the leading node, and takes effect once")
     void aLeaderThatDiesLosesNothingAndNothingHappensTwice() throws Exception {
         int leader = leader();
         ConcurrentLinkedQueue<String> filed = new ConcurrentLinkedQueue<>();
@@ -286,6 +294,7 @@ class StandbyIT extends OnThreeNodes {
 
     /** The database of the leading node dies; whoever works at another node notices no more than a wait. */
     @Test
+    @Tag(Suite.CLUSTER)
     void aLeaderWithoutItsDatabaseGivesTheLead() throws Exception {
         for (int node = 1; node <= 2; node++) {
             members(node).mayLead(false);
@@ -312,6 +321,7 @@ class StandbyIT extends OnThreeNodes {
 
     /** Whoever works at another node waits until a node leads that can write. */
     @Test
+    @Tag(Suite.CLUSTER)
     void aNodeThatCannotWriteItsDatabaseNeitherLeadsNorSaysThatItStandsBy() throws Exception {
         members(3).mayLead(false);
         members(3).handOver();
@@ -357,6 +367,7 @@ class StandbyIT extends OnThreeNodes {
 
     /** Commits under way, a standby's replay, a promotion, a restart: none of it looks like a hand. */
     @Test
+    @Tag(Suite.CLUSTER)
     void noNodeIsAlarmedWhileNodesComeAndGoUnderLoad() throws Exception {
         AtomicBoolean busy = new AtomicBoolean(true);
         AtomicInteger filed = new AtomicInteger();

@@ -1,7 +1,5 @@
 package org.chancery.engine;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.chancery.engine.trial.PostgresServer;
 import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Quorum;
@@ -15,6 +13,6 @@ class TestTierArchitectureTest {
         TestTierRules rules = TestTierRules.forModuleOf(getClass())
                 .expensive(Quorum.class, Cluster.class)
                 .ignoring(PostgresServer.class);
-        assertThat(rules.violations(4)).isEmpty();
+        rules.check(4);
     }
 }

@@ -1,7 +1,5 @@
 package org.chancery.ledger;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.chancery.ledger.raft.LocalGroup;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
@@ -12,6 +10,6 @@ class TestTierArchitectureTest {
     void testsFollowTheTierRules() {
         TestTierRules rules =
                 TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class, LocalGroup.class);
-        assertThat(rules.violations(6)).isEmpty();
+        rules.check(6);
     }
 }

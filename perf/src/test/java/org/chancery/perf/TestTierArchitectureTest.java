@@ -1,7 +1,5 @@
 package org.chancery.perf;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Quorum;
 import org.chancery.testkit.TestTierRules;
@@ -13,6 +11,6 @@ class TestTierArchitectureTest {
     void testsFollowTheTierRules() {
         // The benchmarks in src/main are the fixtures of this module, so calls are followed through them too.
         TestTierRules rules = TestTierRules.forModuleOf(getClass(), Bench.class).expensive(Quorum.class, Cluster.class);
-        assertThat(rules.violations(2)).isEmpty();
+        rules.check(2);
     }
 }

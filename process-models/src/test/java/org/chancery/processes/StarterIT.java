@@ -30,10 +30,13 @@ import org.chancery.processes.est.EstService;
 import org.chancery.processes.evl.EvlService;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service that is made of templates alone is a whole one. */
+@Tag(Suite.CLUSTER)
 class StarterIT {
 
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Role.ANALYST), Set.of());

@@ -1,7 +1,5 @@
 package org.chancery.processes;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Quorum;
 import org.chancery.testkit.TestTierRules;
@@ -12,6 +10,6 @@ class TestTierArchitectureTest {
     @Test
     void testsFollowTheTierRules() {
         TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class);
-        assertThat(rules.violations(2)).isEmpty();
+        rules.check(2);
     }
 }

@@ -1,7 +1,5 @@
 package org.chancery.rules;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
 
@@ -10,6 +8,6 @@ class TestTierArchitectureTest {
     @Test
     void testsFollowTheTierRules() {
         TestTierRules rules = TestTierRules.forModuleOf(getClass());
-        assertThat(rules.violations(0)).isEmpty();
+        rules.check(0);
     }
 }

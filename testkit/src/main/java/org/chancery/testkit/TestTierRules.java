@@ -83,11 +83,18 @@ public final class TestTierRules {
     }
 
     /**
-     * Returns one message for each violation, saying how to fix it.
+     * Fails with one line for each violation, saying how to fix it.
      *
      * @param maxExceptions how many classes and methods may have {@link KeepInFastTier}
      */
-    public List<String> violations(int maxExceptions) {
+    public void check(int maxExceptions) {
+        List<String> violations = violations(maxExceptions);
+        if (!violations.isEmpty()) {
+            throw new AssertionError(String.join(System.lineSeparator(), violations));
+        }
+    }
+
+    List<String> violations(int maxExceptions) {
         SortedSet<String> violations = new TreeSet<>();
         SortedSet<String> exceptions = new TreeSet<>();
         for (JavaClass type : classes) {

@@ -15,7 +15,7 @@ import org.chancery.twin.Terms;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Opens each panel of the operations room in both languages, and saves screenshots in {@code target/screens}. */
+/** Opens each panel of the operations room in both languages, for the checks and screenshots of {@link Gallery}. */
 class CityPicturesIT extends StagedRoom {
 
     /** Each look in one light; between them the languages have both. */

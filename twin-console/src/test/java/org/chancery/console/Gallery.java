@@ -1,10 +1,8 @@
 package org.chancery.console;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.TimeoutError;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ScreenshotAnimations;
-import com.microsoft.playwright.options.ViewportSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -19,10 +17,10 @@ import java.util.stream.Stream;
 
 /**
  * Looks at a page as people see it: on a desk's screen, a wide one and a phone, light and dark, and notes what nobody
- * should have to see. Keeps two pictures of it; with {@code -Dchancery.pictures=all} one of each look, and asks every
- * rule of each; with {@code none} no picture.
+ * should have to see. With {@code -Dchancery.screenshots} it saves a screenshot of each combination, and checks every
+ * accessibility rule in each.
  */
-final class Gallery {
+public final class Gallery {
 
     private static final int PHONE = 390;
     private static final int DESK = 1280;
@@ -30,8 +28,8 @@ final class Gallery {
     private static final int HEIGHT = 800;
     private static final int TALLEST = 6000;
 
-    private static final boolean ALL_PICTURES = "all".equals(System.getProperty("chancery.pictures"));
-    private static final boolean NO_PICTURES = "none".equals(System.getProperty("chancery.pictures"));
+    /** Whether tests save screenshots. */
+    public static final boolean SCREENSHOTS = Boolean.getBoolean("chancery.screenshots");
 
     /** Written by people or named in Chinese wherever they stand; all else must be in the reader's language. */
     private static final List<String> ENTERED = List.of(
@@ -85,25 +83,18 @@ final class Gallery {
     private void look(Page page, String name, int width) {
         page.setViewportSize(width, HEIGHT);
         sideways(page, name);
-        if (width == WIDE && !ALL_PICTURES) {
+        if (width == WIDE && !SCREENSHOTS) {
             return;
         }
         page.setViewportSize(width, height(page));
-        if (!NO_PICTURES || width == DESK) { // a phone is dark for its picture alone
+        if (SCREENSHOTS || width == DESK) {
             light(page, ColorScheme.DARK);
-        }
-        if (ALL_PICTURES || width == PHONE) {
             picture(page, name + "-dark");
-        }
-        if (ALL_PICTURES) {
-            Axe.broken(page).forEach(rule -> findings.add(name + "-dark: " + rule));
-        } else if (width == DESK) {
-            Axe.brokenByColours(page).forEach(rule -> findings.add(name + "-dark: " + rule));
+            (SCREENSHOTS ? Axe.broken(page) : Axe.brokenByColours(page))
+                    .forEach(rule -> findings.add(name + "-dark: " + rule));
         }
         light(page, ColorScheme.LIGHT);
-        if (ALL_PICTURES || width == DESK) {
-            picture(page, name + "-light");
-        }
+        picture(page, name + "-light");
         Axe.broken(page).forEach(rule -> findings.add(name + "-light: " + rule));
     }
 
@@ -120,23 +111,15 @@ final class Gallery {
                 }""");
     }
 
-    /** Chromium has once left a picture unanswered. It is asked again, after a change for which it has to draw. */
+    /** Saves a screenshot, if the run asks for screenshots. */
     void picture(Page page, String look) {
-        if (NO_PICTURES) {
+        if (!SCREENSHOTS) {
             return;
         }
         Page.ScreenshotOptions options = new Page.ScreenshotOptions()
                 .setPath(folder.resolve(look + ".png"))
                 .setAnimations(ScreenshotAnimations.DISABLED);
-        try {
-            page.screenshot(options);
-        } catch (TimeoutError noFrame) {
-            ViewportSize size = page.viewportSize();
-            page.bringToFront();
-            page.setViewportSize(size.width, size.height + 1);
-            page.setViewportSize(size.width, size.height);
-            page.screenshot(options);
-        }
+        page.screenshot(options);
     }
 
     /** A key that has no text is shown in its place, and begins as some key does that has one. */

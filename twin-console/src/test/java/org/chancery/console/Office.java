@@ -1,10 +1,15 @@
 package org.chancery.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.ReducedMotion;
+import com.microsoft.playwright.options.RequestOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.chancery.Application;
 import org.chancery.console.access.Accounts;
 import org.chancery.engine.Availability;
@@ -29,6 +36,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class Office implements AutoCloseable {
 
     static final String PASSWORD = "chancery-demo";
+
+    private static final Pattern CSRF_TOKEN = Pattern.compile("name=\"_csrf\" content=\"([^\"]+)\"");
 
     private final Optional<ConfigurableApplicationContext> application;
     private final Chromium browser = new Chromium();
@@ -177,9 +186,23 @@ final class Office implements AutoCloseable {
     }
 
     Page person(String name, String language, ColorScheme scheme, int width, int height) {
-        return signIn(visitor(language, scheme, width, height), name);
+        Page page = visitor(language, scheme, width, height);
+        // Posts what the sign-in form would post. This saves loading the whole front end once more for each person.
+        Matcher token = CSRF_TOKEN.matcher(page.request().get("login").text());
+        assertThat(token.find()).as("CSRF token on the sign-in page").isTrue();
+        FormData form = FormData.create()
+                .set("username", name)
+                .set("password", PASSWORD)
+                .set("_csrf", token.group(1));
+        APIResponse response = page.request()
+                .post("login", RequestOptions.create().setForm(form).setMaxRedirects(0));
+        String target = response.headers().get("location");
+        assertThat(target).as("page after signing in as " + name).isNotNull().doesNotContain("login");
+        page.navigate(target);
+        return page;
     }
 
+    /** Signs in through the form. */
     static Page signIn(Page page, String name) {
         page.navigate("login");
         page.locator("input[name=username]").fill(name);

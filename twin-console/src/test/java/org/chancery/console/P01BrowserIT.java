@@ -73,7 +73,7 @@ class P01BrowserIT {
     }
 
     private void theFounderIsToldOfEveryMistakeAndFilesOnce() {
-        Page founder = office.person("founder");
+        Page founder = Office.signIn(office.visitor("zh-CN", ColorScheme.LIGHT, 1280, 800), "founder");
         founder.locator(".services a").first().click();
         FormJs form = new FormJs(founder);
         form.send();

@@ -2,6 +2,7 @@ package org.chancery.engine.casework;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -40,6 +41,11 @@ public final class Rounds implements AutoCloseable {
         } catch (RejectedExecutionException closed) {
             LOG.debug("No more rounds are made", closed);
         }
+    }
+
+    /** Runs all tasks once, after any run in progress, and waits for them. Does nothing unless this node may write. */
+    public void runAndWait() {
+        CompletableFuture.runAsync(this::round, rounds).join();
     }
 
     public void closed() {

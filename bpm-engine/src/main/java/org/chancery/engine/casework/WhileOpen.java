@@ -14,7 +14,8 @@ public record WhileOpen(
 
     public WhileOpen {
         jobs.ifPresent(executor -> {
-            executor.setWaitTimeInMillis(Math.toIntExact(jobPolling.dividedBy(10).toMillis()));
+            executor.setWaitTimeInMillis(
+                    Math.toIntExact(jobPolling.dividedBy(10).toMillis()));
             executor.setMaxWait(jobPolling.toMillis());
         });
     }

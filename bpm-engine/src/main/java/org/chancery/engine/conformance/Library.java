@@ -55,7 +55,8 @@ final class Library {
         if (text.isEmpty()) {
             missing.add(hash);
         }
-        Optional<T> read = text.flatMap(file -> readable(file, bytes -> parsed.computeIfAbsent(hash, key -> reader.apply(bytes))));
+        Optional<T> read =
+                text.flatMap(file -> readable(file, bytes -> parsed.computeIfAbsent(hash, key -> reader.apply(bytes))));
         read.ifPresent(model -> known.put(hash, model));
         return read;
     }

@@ -67,8 +67,8 @@ public final class IntegrityDesk implements Integrity, AutoCloseable {
         TimerSettings timers = config.timers();
         SelfCheck check = new SelfCheck(
                 ledger, database, gate, config.clock(), config.stateFolder().map(LedgerState::in), timers.selfCheck());
-        Optional<StateAgreement> others =
-                ledger.members().map(members -> new StateAgreement(members, check::states, config.clock(), timers.stateAgreement()));
+        Optional<StateAgreement> others = ledger.members()
+                .map(members -> new StateAgreement(members, check::states, config.clock(), timers.stateAgreement()));
         Optional<RestorationNote> note = config.stateFolder().map(RestorationNote::new);
         Optional<Snapshots> snapshots = snapshots(config, ledger);
         check.start(

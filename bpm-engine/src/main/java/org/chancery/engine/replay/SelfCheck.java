@@ -86,7 +86,12 @@ public final class SelfCheck implements AutoCloseable {
      * @param interval time between the starts of two rounds
      */
     public SelfCheck(
-            Ledger ledger, DataSource database, Gate gate, InstantSource clock, Optional<Path> file, Duration interval) {
+            Ledger ledger,
+            DataSource database,
+            Gate gate,
+            InstantSource clock,
+            Optional<Path> file,
+            Duration interval) {
         this.ledger = ledger;
         this.database = database;
         this.gate = gate;

@@ -25,7 +25,11 @@ class StateAgreementTest {
     }
 
     private StateAgreement node(String name, StateHash... states) {
-        return new StateAgreement(new TrialLine(name, answerers), () -> List.of(states), () -> NOW, TimerSettings.DEFAULT.stateAgreement());
+        return new StateAgreement(
+                new TrialLine(name, answerers),
+                () -> List.of(states),
+                () -> NOW,
+                TimerSettings.DEFAULT.stateAgreement());
     }
 
     @Test

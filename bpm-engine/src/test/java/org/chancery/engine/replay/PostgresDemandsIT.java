@@ -15,11 +15,14 @@ import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.PostgresServer;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A PostgreSQL database that cannot serve a node is refused in words that say why and what to do. */
 @Requires(Tool.POSTGRESQL)
+@Tag(Suite.POSTGRES)
 class PostgresDemandsIT {
 
     private static void on(Postgres database, String... statements) throws SQLException {

@@ -22,13 +22,16 @@ import org.chancery.engine.image.Table;
 import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.PostgresServer;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.runtime.Job;
 import org.operaton.bpm.engine.task.Task;
 
 /** The same capture and replay on PostgreSQL: genesis, a process, a second database, the audit. */
 @Requires(Tool.POSTGRESQL)
+@Tag(Suite.POSTGRES)
 class PostgresIT {
 
     private static HikariDataSource open(PostgresServer server, String database) throws Exception {

@@ -26,7 +26,8 @@ class SelfCheckTest extends OneNode {
     @Test
     void aFileThatWasClosedIsOpenedAgain() throws Exception {
         Optional<Path> file = Optional.of(folder.resolve("state.mv.db"));
-        try (SelfCheck check = new SelfCheck(ledger, node.database, node.gate, Clock.systemUTC(), file, TimerSettings.DEFAULT.selfCheck())) {
+        try (SelfCheck check = new SelfCheck(
+                ledger, node.database, node.gate, Clock.systemUTC(), file, TimerSettings.DEFAULT.selfCheck())) {
             check.start(List::of, state -> {});
             check.await(PATIENCE);
             Instant before = check.last().orElseThrow().ended();

@@ -19,10 +19,13 @@ import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A case of a further shard from its filing to its worker, through REST alone. */
+@Tag(Suite.CLUSTER)
 class ShardsRestIT {
 
     private static final Insistence PATIENT = new Insistence(Duration.ofMinutes(2));

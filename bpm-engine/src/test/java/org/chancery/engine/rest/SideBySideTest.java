@@ -25,10 +25,13 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineRest;
 import org.chancery.engine.Errand;
 import org.chancery.engine.trial.InMemoryLedger;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The calls of {@code calls.txt} go to a gated node and to plain Operaton; the answers differ where it says, only. */
+@Tag(Suite.INTEROP)
 class SideBySideTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -10,10 +10,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.chancery.perf.faults.Victims;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The whole run, with blocks too short to say anything. */
+@Tag(Suite.POSTGRES)
 class ClusterBenchIT {
 
     @Test

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.chancery.engine.gate.GateSteps;
 import org.chancery.engine.trial.PostgresServer;
+import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.TestSeed;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,12 +28,21 @@ class GateFaultsIT {
     private Path folder;
 
     @Test
+    @KeepInFastTier("I2: a command takes effect once, at whichever step of its commit the node is killed")
+    void oneKillAtEachStepLosesAndRepeatsNothing() throws Exception {
+        assertThat(new FaultRounds(folder, TestSeed.get(), System.out).run(GateSteps.Step.values().length))
+                .isEmpty();
+    }
+
+    @Test
+    @Tag(Suite.FAULTS)
     void nothingIsLostAndNothingHappensTwice() throws Exception {
         assertThat(new FaultRounds(folder, SEED, System.out).run(ROUNDS)).isEmpty();
     }
 
     @Test
     @Requires(Tool.POSTGRESQL)
+    @Tag(Suite.POSTGRES)
     void norIfAPostgresServerKeepsTheRowsAndDiesToo() throws Exception {
         try (PostgresServer server = PostgresServer.forgetful()) {
             assertThat(new FaultRounds(folder, SEED, System.out, Optional.of(server)).run(ROUNDS / 2))

@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.chancery.perf.hosts.TestHosts;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * wrongly. This seed slows a disk down, then cuts a leader off, stops one, sets one's clock an hour ahead and kills one.
  */
 @Requires({Tool.TEST_HOSTS, Tool.POSTGRESQL})
+@Tag(Suite.FAULTS)
 class SurviveIT {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) // the nodes' output tells what went wrong

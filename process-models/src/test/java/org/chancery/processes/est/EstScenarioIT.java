@@ -17,13 +17,16 @@ import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The scenarios of P01 through the real engine and a quorum of three voters. */
+@Tag(Suite.CLUSTER)
 class EstScenarioIT {
 
     private static final String COMMITMENT = ":\"[-_0-9A-Za-z]{43}\"";

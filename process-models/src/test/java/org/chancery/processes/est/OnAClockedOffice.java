@@ -27,13 +27,13 @@ import org.chancery.engine.Limits;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Tasks.Task;
 import org.chancery.engine.Work;
+import org.chancery.engine.trial.InMemoryLedger;
 import org.chancery.engine.trial.Insistence;
+import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TestTimers;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
 import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.rules.LegalClock;
@@ -60,14 +60,16 @@ abstract class OnAClockedOffice {
     static volatile boolean asAtFirst;
 
     private static Path data;
-    private static Quorum quorum;
+    private static InMemoryLedger ledger;
+    private static KeysInMemory keys;
     private static int filed;
 
     @BeforeAll
     static void open(@TempDir Path folder) {
         data = folder;
         clock = new MovableClock(at("03-02 08:00"));
-        quorum = Quorum.start(QuorumConfig.singleMachine("clock.example/main", data));
+        ledger = new InMemoryLedger();
+        keys = new KeysInMemory();
         start("first");
     }
 
@@ -75,14 +77,15 @@ abstract class OnAClockedOffice {
         LegalClock legal = TestCalendar.legalClock();
         engine = (EngineNode) EngineNode.start(
                 new EngineConfig(
-                        node,
-                        TrialDatabase.in(data.resolve(node)),
-                        clock,
-                        List.of(bundle(legal)),
-                        EstChecks.all(clock, legal),
-                        false).withTimers(TestTimers.FAST),
-                quorum.ledger(),
-                quorum.personKeys());
+                                node,
+                                TrialDatabase.in(data.resolve(node)),
+                                clock,
+                                List.of(bundle(legal)),
+                                EstChecks.all(clock, legal),
+                                false)
+                        .withTimers(TestTimers.FAST),
+                ledger,
+                keys);
     }
 
     private static ServiceBundle bundle(LegalClock legal) {
@@ -103,8 +106,7 @@ abstract class OnAClockedOffice {
 
     @AfterAll
     static void allIsLawfulAndRecorded() {
-        try (Quorum voters = quorum;
-                EngineNode node = engine) {
+        try (EngineNode node = engine) {
             Judge judge = node.judge();
             List<Judgement> found = new ArrayList<>();
             for (long leaf = 0; leaf < node.ledger().head().size(); leaf++) {

@@ -25,13 +25,16 @@ import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator cannot gain for the office, or take from an applicant, in P01 and its follow-up P25. */
+@Tag(Suite.CLUSTER)
 class ByHandIT {
 
     private static final Actor OPERATOR = new Actor("p-operator", "it", Set.of(Actor.Role.PROCESS_OPERATOR), Set.of());

@@ -30,12 +30,15 @@ import org.chancery.processes.scenario.EngineOffice;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scenarios of P25, each after a case of P01, through the real engine and a quorum of three voters. */
+@Tag(Suite.CLUSTER)
 class EvlScenarioIT {
 
     private static final ServiceBundle EVL = EvlService.bundle(TestCalendar.legalClock());

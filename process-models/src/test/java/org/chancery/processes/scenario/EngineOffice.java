@@ -100,6 +100,9 @@ public final class EngineOffice implements AutoCloseable {
      * @param told fields that tell companies apart; a mark of the scenario is added to them
      */
     public void fresh(Set<String> told) {
+        // The next scenario sets the clock back. Escalations that are due must be recorded before that: a later
+        // background run would date them before earlier records of their case, which the checker rightly reports.
+        engine.runBackgroundTasks();
         this.told = told;
         scenario++;
         office = new Office(new Premises(

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.chancery.console.Axe;
+import org.chancery.console.Gallery;
 
-/** What a stranger's screen looks like, light and dark: a picture of each is kept, and what keeps people out is named. */
+/** What a stranger's screen looks like, light and dark: a screenshot of each can be saved, and what keeps people out is named. */
 final class Looks {
 
     private static final Path PICTURES = Path.of("target", "screens");
@@ -32,10 +33,12 @@ final class Looks {
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
             String look = name + "-" + language + (desk ? "-desk-" : "-phone-")
                     + scheme.name().toLowerCase(Locale.ROOT);
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setPath(PICTURES.resolve(look + ".png"))
-                    .setFullPage(true)
-                    .setAnimations(ScreenshotAnimations.DISABLED));
+            if (Gallery.SCREENSHOTS) {
+                page.screenshot(new Page.ScreenshotOptions()
+                        .setPath(PICTURES.resolve(look + ".png"))
+                        .setFullPage(true)
+                        .setAnimations(ScreenshotAnimations.DISABLED));
+            }
             List<String> broken = scheme == ColorScheme.DARK ? Axe.brokenByColours(page) : Axe.broken(page);
             broken.forEach(rule -> faults.add(look + ": " + rule));
         }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,41 +19,16 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Scenarios;
 import org.chancery.engine.Scenarios.Part;
-import org.chancery.testkit.Requires;
-import org.chancery.testkit.Tool;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** An analyst runs, writes and records the scenarios of a draft of P01. */
-@Requires(Tool.CHROMIUM)
-class ScenariosIT {
+abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
 
-    @TempDir
-    static Path data;
+    private final Actor analyst = FiledCase.actor(office, "analyst");
+    private final Drafts drafts = office.part(Engine.class).workbench().drafts();
 
-    private static Office office;
-    private static Actor analyst;
-    private static Drafts drafts;
-
-    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
     private String draft;
-
-    @BeforeAll
-    static void open() {
-        office = new Office(data);
-        Office.awaitRecording(office.part(Engine.class));
-        analyst = FiledCase.actor(office, "analyst");
-        drafts = office.part(Engine.class).workbench().drafts();
-    }
-
-    @AfterAll
-    static void close() {
-        office.close();
-    }
 
     /** With two of the shipped scenarios; that all of them hold is known without a browser. */
     @BeforeEach
@@ -63,13 +37,6 @@ class ScenariosIT {
         Set<String> others = new HashSet<>(files().ending(ModelFiles.SCENARIO).keySet());
         others.removeAll(Set.of("usual.scenario", "bank-rejects.scenario", "barred.scenario"));
         drafts.save(analyst, drafts.draft(analyst, draft).last(), Map.of(), others);
-    }
-
-    @AfterEach
-    void nothingToMend() {
-        office.leave();
-        assertThat(gallery.findings()).isEmpty();
-        assertThat(office.complaints).isEmpty();
     }
 
     private ModelFiles files() {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,61 +16,51 @@ import org.chancery.engine.Drafts;
 import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
-import org.chancery.testkit.Requires;
-import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
 /** An analyst changes a threshold, a form and a text of P01; a colleague looks on. */
-@Requires(Tool.CHROMIUM)
-class EditorsIT {
+abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
 
     private static final String TABLE = "est-invoice-quota.dmn";
     private static final String FORM = "est-start.form";
     private static final String ENGLISH = "est_en.properties";
     private static final String CHINESE = "est_zh_CN.properties";
 
-    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
     private Drafts drafts;
     private Actor analyst;
     private String id;
 
     @Test
-    void whatIsChangedIsSavedAndNothingElse(@TempDir Path data) {
-        try (Office office = new Office(data)) {
-            Engine engine = office.part(Engine.class);
-            Office.awaitRecording(engine);
-            drafts = engine.workbench().drafts();
-            analyst = FiledCase.actor(office, "analyst");
-            id = drafts.begin(analyst, new Edition.Deployed("est", 1), "P01");
-            ModelFiles begun = files();
-            Page page = office.person("analyst", "zh-CN", ColorScheme.LIGHT, 1280, 800);
-            List<String> requests = new ArrayList<>();
-            page.onRequest(request -> requests.add(request.url()));
+    void whatIsChangedIsSavedAndNothingElse() {
+        Engine engine = office.part(Engine.class);
+        drafts = engine.workbench().drafts();
+        analyst = FiledCase.actor(office, "analyst");
+        id = drafts.begin(analyst, new Edition.Deployed("est", 1), "P01");
+        ModelFiles begun = files();
+        Page page = office.person("analyst", "zh-CN", ColorScheme.LIGHT, 1280, 800);
+        List<String> requests = new ArrayList<>();
+        page.onRequest(request -> requests.add(request.url()));
 
-            page.navigate(Tab.EDIT.address(id, "file", FORM));
-            Editing.awaitEditor(page, FORM);
-            Editing.open(page, ENGLISH);
-            Editing.open(page, TABLE);
-            assertThat(drafts.draft(analyst, id).last())
-                    .as("looking changes nothing")
-                    .isEqualTo(new Edition.Drafted(id, 1));
+        page.navigate(Tab.EDIT.address(id, "file", FORM));
+        Editing.awaitEditor(page, FORM);
+        Editing.open(page, ENGLISH);
+        Editing.open(page, TABLE);
+        assertThat(drafts.draft(analyst, id).last())
+                .as("looking changes nothing")
+                .isEqualTo(new Edition.Drafted(id, 1));
 
-            moveThreshold(page);
-            addField(page, begun);
-            translate(page);
-            lookOn(office.person("admin", "en", ColorScheme.LIGHT, 1280, 800));
+        moveThreshold(page);
+        addField(page, begun);
+        translate(page);
+        lookOn(office.person("admin", "en", ColorScheme.LIGHT, 1280, 800));
 
-            assertThat(engine.workbench().checks().of(analyst, files()))
-                    .isEqualTo(new Checks.Verdict(List.of(), List.of()));
-            String origin = page.url().substring(0, page.url().indexOf("/workbench"));
-            assertThat(requests).allMatch(url -> url.startsWith(origin) || url.startsWith("data:"));
-            assertThat(gallery.findings()).isEmpty();
-            assertThat(office.complaints).isEmpty();
-        }
+        assertThat(engine.workbench().checks().of(analyst, files()))
+                .isEqualTo(new Checks.Verdict(List.of(), List.of()));
+        String origin = page.url().substring(0, page.url().indexOf("/workbench"));
+        assertThat(requests).allMatch(url -> url.startsWith(origin) || url.startsWith("data:"));
     }
 
     private void moveThreshold(Page page) {

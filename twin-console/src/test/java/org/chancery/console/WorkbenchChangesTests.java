@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,14 +16,10 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Workbench;
-import org.chancery.testkit.Requires;
-import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a draft of P01 changes: in words, side by side, and for somebody who is sent the link. */
-@Requires(Tool.CHROMIUM)
-class ChangesIT {
+abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
 
     private static final String IN_STEP = """
             (wider) => {
@@ -33,56 +28,49 @@ class ChangesIT {
               return one.width > wider && Math.abs(one.width - other.width) + Math.abs(one.x - other.x) < 5;
             }""";
 
-    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
-
     @Test
-    void anAnalystSeesEachChangeAndAnAuditorTheSameByItsLink(@TempDir Path data) {
-        try (Office office = new Office(data)) {
-            Engine engine = office.part(Engine.class);
-            Office.awaitRecording(engine);
-            Workbench workbench = engine.workbench();
-            Actor analyst = FiledCase.actor(office, "analyst");
-            String draft = workbench.drafts().begin(analyst, new Edition.Deployed("est", 1), "2027");
-            Edition.Drafted first = new Edition.Drafted(draft, 1);
-            ModelFiles base = workbench.drafts().files(analyst, first);
-            Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
-            page.navigate("workbench/changes?draft=" + draft);
-            assertThat(page.locator(".change-list")).containsText("Nothing differs");
+    void anAnalystSeesEachChangeAndAnAuditorTheSameByItsLink() {
+        Engine engine = office.part(Engine.class);
+        Workbench workbench = engine.workbench();
+        Actor analyst = FiledCase.actor(office, "analyst");
+        String draft = workbench.drafts().begin(analyst, new Edition.Deployed("est", 1), "2027");
+        Edition.Drafted first = new Edition.Drafted(draft, 1);
+        ModelFiles base = workbench.drafts().files(analyst, first);
+        Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate("workbench/changes?draft=" + draft);
+        assertThat(page.locator(".change-list")).containsText("Nothing differs");
 
-            workbench.drafts().save(analyst, first, changed(base), Set.of());
-            assertThat(page.locator(".change-list > ol > li")).containsText(new String[] {
-                "department: was “bank”, is “tax”",
-                "“Invoice quota”, row 4, Invoices a month at most: was 50, is 80.",
-                "greatest length: was “120”, is “80”",
-                "task listener on “create”: was not set",
-                "The decision step “Invoice quota” was moved",
-                "text “title”"
-            });
-            assertThat(page.locator("[data-filter='']")).hasText("All changes: 6");
-            page.locator(".side-after[data-ready]").waitFor();
-            gallery.look(page, "changes-process", "en");
+        workbench.drafts().save(analyst, first, changed(base), Set.of());
+        assertThat(page.locator(".change-list > ol > li")).containsText(new String[] {
+            "department: was “bank”, is “tax”",
+            "“Invoice quota”, row 4, Invoices a month at most: was 50, is 80.",
+            "greatest length: was “120”, is “80”",
+            "task listener on “create”: was not set",
+            "The decision step “Invoice quota” was moved",
+            "text “title”"
+        });
+        assertThat(page.locator("[data-filter='']")).hasText("All changes: 6");
+        page.locator(".side-after[data-ready]").waitFor();
+        gallery.look(page, "changes-process", "en");
 
-            sentence(page, "row 4").press("Enter");
-            assertThat(page.locator(".side-pair td[data-tone] code")).hasText(new String[] {"50", "80"});
-            gallery.look(page, "changes-table", "en");
-            sentence(page, "greatest length").click();
-            assertThat(page.locator(".side-after .tone-changed.is-sought")).containsText("maxLength 80");
-            gallery.look(page, "changes-form", "en");
-            diagramsGoInStep(page);
+        sentence(page, "row 4").press("Enter");
+        assertThat(page.locator(".side-pair td[data-tone] code")).hasText(new String[] {"50", "80"});
+        gallery.look(page, "changes-table", "en");
+        sentence(page, "greatest length").click();
+        assertThat(page.locator(".side-after .tone-changed.is-sought")).containsText("maxLength 80");
+        gallery.look(page, "changes-form", "en");
+        diagramsGoInStep(page);
 
-            page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
-            page.locator("#copy-link").click();
-            assertThat(page.locator(".edition-sharing [role=status]")).hasText("Copied.");
-            String link = (String) page.evaluate("navigator.clipboard.readText()");
-            workbench.drafts().restore(analyst, first);
-            assertThat(page.locator(".change-list")).containsText("Nothing differs");
+        page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+        page.locator("#copy-link").click();
+        assertThat(page.locator(".edition-sharing [role=status]")).hasText("Copied.");
+        String link = (String) page.evaluate("navigator.clipboard.readText()");
+        workbench.drafts().restore(analyst, first);
+        assertThat(page.locator(".change-list")).containsText("Nothing differs");
 
-            theLinkStillShowsThem(office.person("auditor"), link);
-            assertThatThrownBy(() -> workbench.comparisons().between(FiledCase.actor(office, "registrar"), base, base))
-                    .isInstanceOf(EngineException.NotPermitted.class);
-            assertThat(gallery.findings()).isEmpty();
-            assertThat(office.complaints).isEmpty();
-        }
+        theLinkStillShowsThem(office.person("auditor"), link);
+        assertThatThrownBy(() -> workbench.comparisons().between(FiledCase.actor(office, "registrar"), base, base))
+                .isInstanceOf(EngineException.NotPermitted.class);
     }
 
     private static void diagramsGoInStep(Page page) {

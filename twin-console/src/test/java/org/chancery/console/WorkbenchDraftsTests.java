@@ -1,0 +1,90 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Drafts;
+import org.chancery.engine.Edition;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ModelFiles;
+import org.junit.jupiter.api.Test;
+
+/** A draft's life outside the editors: begun, imported into, named, restored, exported, taken over and discarded. */
+abstract class WorkbenchDraftsTests extends WorkbenchIT.SharedApplication {
+
+    @Test
+    void anAnalystMakesAServiceAndAColleagueTakesItOver() throws Exception {
+        Drafts drafts = office.part(Engine.class).workbench().drafts();
+        Actor analyst = FiledCase.actor(office, "analyst");
+        Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+        page.locator("#new-name").fill("Market stall");
+        page.locator("#new-key").fill("est");
+        page.locator("#new-office").fill("amr");
+        button(page, "Make service").click();
+        assertThat(page.locator("[data-way=new] [role=alert]")).containsText("is in force");
+        page.locator("#new-key").fill("stall");
+        Patiently.until(page, button(page, "Make service")::click, page.locator(".draft-head"));
+        String id = drafts.list(analyst).getFirst().id();
+        ModelFiles begun = drafts.files(analyst, new Edition.Drafted(id, 1));
+
+        page.locator("[data-tab=timeline]").click();
+        page.getByText("Import files into this draft").click();
+        String theirs = begun.texts()
+                .get("stall.bpmn")
+                .replace("camunda.org/schema", "operaton.org/schema")
+                .replace("P2D", "P3D");
+        choose(page, "stall.bpmn", theirs.getBytes(StandardCharsets.UTF_8));
+        assertThat(page.locator(".file-choice > ul li")).containsText("were mapped");
+        Patiently.until(page, button(page, "Import")::click, page.locator("[data-revision='2']"));
+        page.locator("#revision-name").fill("Three days");
+        Patiently.until(page, button(page, "Give it this name")::click, page.getByText("Three days"));
+        Patiently.until(page, button(page, "Restore").last()::click, page.locator("[data-revision='3']"));
+        assertThat(drafts.files(analyst, new Edition.Drafted(id, 3))).isEqualTo(begun);
+        gallery.look(page, "timeline", "en");
+        Download archive = page.waitForDownload(page.locator("[data-revision='2'] a[download]")::click);
+        assertThat(archive.suggestedFilename()).isEqualTo("stall-draft-r2.zip");
+
+        Page colleague = office.person("admin");
+        colleague.navigate(page.url());
+        Patiently.until(colleague, button(colleague, "接管编辑")::click, colleague.getByText("您正在编辑"));
+        assertThat(button(page, "Take over")).isVisible();
+        assertThat(button(page, "Restore")).hasCount(0);
+        String manual = page.locator(".documentation-links a").first().getAttribute("href");
+        assertThat(page.request().get(manual).text()).contains(begun.hash());
+        colleague.getByText("废弃本草稿").click();
+        Patiently.until(colleague, button(colleague, "确认废弃")::click, colleague.getByText("草稿已废弃"));
+
+        page.navigate("workbench");
+        choose(page, "again.zip", Files.readAllBytes(archive.path()));
+        assertThat(page.locator(".file-choice > ul li").first()).isVisible();
+        gallery.look(page, "workbench", "en");
+        Patiently.until(page, button(page, "Import as a draft")::click, page.locator(".draft-head"));
+        assertThat(drafts.files(analyst, drafts.list(analyst).getFirst().last()))
+                .isEqualTo(drafts.files(analyst, new Edition.Drafted(id, 2)));
+
+        assertThat(office.person("founder")
+                        .request()
+                        .get("exports/model.zip?edition=" + id + "~1")
+                        .status())
+                .isEqualTo(403);
+    }
+
+    private static void choose(Page page, String name, byte[] content) {
+        page.locator(".file-choice input[type=file]")
+                .setInputFiles(new FilePayload(name, "application/octet-stream", content));
+    }
+
+    private static Locator button(Page page, String name) {
+        return page.getByRole(
+                AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+}

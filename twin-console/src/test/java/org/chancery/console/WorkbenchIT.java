@@ -1,0 +1,62 @@
+package org.chancery.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.chancery.engine.Engine;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The workbench's screens. All tests share one application: each works on its own draft and deploys nothing. */
+@Requires(Tool.CHROMIUM)
+class WorkbenchIT {
+
+    @TempDir
+    static Path data;
+
+    @AutoClose
+    private static Office office;
+
+    @BeforeAll
+    static void startApplication() {
+        office = new Office(data);
+        Office.awaitRecording(office.part(Engine.class));
+    }
+
+    /** Gives a group of tests the shared application, and checks each test's pages afterwards. */
+    abstract static class SharedApplication {
+
+        final Office office = WorkbenchIT.office;
+        final Gallery gallery = new Gallery(Path.of("target", "screens"));
+
+        @AfterEach
+        void closePagesAndExpectNoErrors() {
+            office.leave();
+            List<String> browserErrors = List.copyOf(office.complaints);
+            office.complaints.clear();
+            assertThat(gallery.findings()).isEmpty();
+            assertThat(browserErrors).isEmpty();
+        }
+    }
+
+    @Nested
+    class Drafts extends WorkbenchDraftsTests {}
+
+    @Nested
+    class Editors extends WorkbenchEditorsTests {}
+
+    @Nested
+    class Checks extends WorkbenchChecksTests {}
+
+    @Nested
+    class Changes extends WorkbenchChangesTests {}
+
+    @Nested
+    class Scenarios extends WorkbenchScenariosTests {}
+}
