@@ -29,8 +29,10 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The command on a data folder that an engine and three voters made. Before each test the database of the last stop is
  * put in place; the ledger stays as it is through all of them, since no audit adds to it.
  */
+@Tag(Suite.FAULTS)
 class AuditCommandIT {
 
     private static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Actor.Role.APPLICANT), Set.of());

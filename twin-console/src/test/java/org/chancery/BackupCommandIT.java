@@ -29,10 +29,13 @@ import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that works is copied, and made again: with its cases, and with personal data as long as the keys are there. */
+@Tag(Suite.FAULTS)
 class BackupCommandIT {
 
     private static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Actor.Role.APPLICANT), Set.of());

@@ -17,10 +17,13 @@ import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Signing;
 import org.chancery.ledger.TrialPorts;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node of a cluster stands and is audited, while the others go on. */
+@Tag(Suite.CLUSTER)
 class ClusterAuditIT {
 
     private static final String ORIGIN = "chancery.test/audited";

@@ -13,7 +13,9 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
@@ -69,6 +71,7 @@ class DeployFilesTest {
     /** Checks the unit's syntax with systemd itself. The program that the unit starts need not exist. */
     @Test
     @Requires(Tool.SYSTEMD_ANALYZE)
+    @Tag(Suite.INTEROP)
     void systemdUnderstandsTheUnit(@TempDir Path folder) throws Exception {
         String unit = Files.readString(DEPLOY.resolve("chancery.service"));
         Path systemd = Tool.SYSTEMD_ANALYZE.path();

@@ -19,11 +19,14 @@ import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.Officers;
 import org.chancery.ledger.verify.Trust;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command on the data folder of a node that does not run. */
+@Tag(Suite.CLUSTER)
 class KeysCommandIT {
 
     private static final String ORIGIN = "chancery.local/main";

@@ -20,11 +20,14 @@ import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Signing;
 import org.chancery.ledger.TrialPorts;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** The program on the folder of a log-only node, beside one other voter of three. */
+@Tag(Suite.CLUSTER)
 class LogOnlyStartIT {
 
     private static final String ORIGIN = "chancery.local/main";

@@ -21,7 +21,9 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -29,6 +31,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** The application and its commands with the settings for PostgreSQL, as an operator gives them. */
 @Requires(Tool.POSTGRESQL)
+@Tag(Suite.POSTGRES)
 class PostgresNodeIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

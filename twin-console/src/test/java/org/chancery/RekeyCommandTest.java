@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +37,7 @@ class RekeyCommandTest {
     }
 
     @Test
+    @Tag(Suite.CLUSTER)
     void renewsTheKeyOfAStoppedNodeOnly() throws Exception {
         String data = folder.toString();
         assertThat(run(Locale.ENGLISH, folder.resolve("none").toString()).err).contains("no such data folder");
@@ -66,6 +69,7 @@ class RekeyCommandTest {
 
     /** The third voter's file cannot be written: by then the second one has another key of its own. */
     @Test
+    @Tag(Suite.CLUSTER)
     void whatIsBrokenOffSaysWhatChangedAndIsRepeated() throws Exception {
         String data = folder.toString();
         Quorum.start(new QuorumConfig("chancery.local/main", folder, List.of(0, 0, 0), Duration.ofSeconds(4)))

@@ -39,8 +39,10 @@ import org.chancery.ledger.Committed;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Members;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.mock.web.MockFilterChain;
@@ -98,6 +100,7 @@ class RestRelayTest {
 
     /** The name in the certificate is the public one, and not the address by which the node calls itself. */
     @Test
+    @Tag(Suite.CLUSTER)
     void aConsoleWithTlsIsCalledOverTlsAndKnownByItsCertificate() throws Exception {
         KeyStore own = key("permits.example");
         SSLContext tls = SSLContext.getInstance("TLS");

@@ -15,11 +15,14 @@ import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
+import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
 /** Of three shards, the one in the middle has lost two of its three voters. */
+@Tag(Suite.CLUSTER)
 class ShardAuditIT {
 
     private static final Insistence PATIENT = new Insistence(Duration.ofMinutes(2));

@@ -1,6 +1,5 @@
 package org.chancery;
 
-import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Quorum;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
@@ -10,8 +9,7 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules =
-                TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class, SpringApplication.class);
+        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, SpringApplication.class);
         rules.check(6);
     }
 }

@@ -1,7 +1,6 @@
 package org.chancery.engine;
 
 import org.chancery.engine.trial.PostgresServer;
-import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Quorum;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
@@ -10,9 +9,8 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules = TestTierRules.forModuleOf(getClass())
-                .expensive(Quorum.class, Cluster.class)
-                .ignoring(PostgresServer.class);
+        TestTierRules rules =
+                TestTierRules.forModuleOf(getClass()).expensive(Quorum.class).ignoring(PostgresServer.class);
         rules.check(4);
     }
 }

@@ -8,8 +8,7 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules =
-                TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class, LocalGroup.class);
+        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, LocalGroup.class);
         rules.check(6);
     }
 }

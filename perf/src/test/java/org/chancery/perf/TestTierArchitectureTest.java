@@ -1,6 +1,5 @@
 package org.chancery.perf;
 
-import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Quorum;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
@@ -10,7 +9,7 @@ class TestTierArchitectureTest {
     @Test
     void testsFollowTheTierRules() {
         // The benchmarks in src/main are the fixtures of this module, so calls are followed through them too.
-        TestTierRules rules = TestTierRules.forModuleOf(getClass(), Bench.class).expensive(Quorum.class, Cluster.class);
+        TestTierRules rules = TestTierRules.forModuleOf(getClass(), Bench.class).expensive(Quorum.class);
         rules.check(2);
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.processes;
 
-import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Quorum;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
@@ -9,7 +8,7 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, Cluster.class);
+        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class);
         rules.check(2);
     }
 }

@@ -18,12 +18,15 @@ import org.chancery.engine.Drafts;
 import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A draft against past cases, and a decision that is run again, in the browser. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class BacktestIT {
 
     private static final int REFUSED = 21;

@@ -18,8 +18,10 @@ import org.chancery.Application;
 import org.chancery.console.access.Account;
 import org.chancery.console.access.Accounts;
 import org.chancery.engine.Actor.Role;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -28,6 +30,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** A real installation, as it stands behind a proxy that ends TLS on the same machine. */
+@Tag(Suite.INTEROP)
 class BehindProxyIT {
 
     private static final int WRONG_TRIES = 8;

@@ -20,7 +20,9 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks.Task;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
@@ -30,6 +32,7 @@ import org.springframework.context.annotation.Bean;
  * cases, or as many as {@code -Dchancery.past=1000} says.
  */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class ChangeOfLawIT {
 
     private static final int PAST = Integer.getInteger("chancery.past", 8);

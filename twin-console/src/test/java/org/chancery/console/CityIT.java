@@ -31,14 +31,17 @@ import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.TextHash;
+import org.chancery.testkit.Suite;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Forecasts;
 import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.Terms;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What the operations room does. {@link CityPicturesIT} shows how it looks, {@link CityFramesIT} how fast it draws. */
+@Tag(Suite.BROWSER)
 class CityIT extends StagedRoom {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

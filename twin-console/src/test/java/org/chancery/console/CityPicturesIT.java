@@ -10,12 +10,15 @@ import java.util.Map;
 import org.chancery.console.access.Accounts;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Dispatch.CityCase;
+import org.chancery.testkit.Suite;
 import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.Terms;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Opens each panel of the operations room in both languages, for the checks and screenshots of {@link Gallery}. */
+@Tag(Suite.ACCESSIBILITY)
 class CityPicturesIT extends StagedRoom {
 
     /** Each look in one light; between them the languages have both. */

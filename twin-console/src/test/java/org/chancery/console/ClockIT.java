@@ -20,13 +20,16 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.Shards;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
 
 /** The clock on the screens of clerk, applicant and supervisor, in a week of November 2026. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class ClockIT {
 
     private static final SetClock CLOCK = new SetClock(Instant.parse("2026-11-20T01:00:00Z"));

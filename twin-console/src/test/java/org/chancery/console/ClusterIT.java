@@ -24,9 +24,11 @@ import org.chancery.CommandRun;
 import org.chancery.JoinCommand;
 import org.chancery.NodesCommand;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -34,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** {@code ./chancery cluster 3}: the leader dies under people's hands, and a node comes and goes by order of two. */
 @Requires({Tool.CHROMIUM, Tool.PROCFS})
+@Tag(Suite.CLUSTER)
 class ClusterIT {
 
     private static final Path PICTURES = Path.of("target", "screens");

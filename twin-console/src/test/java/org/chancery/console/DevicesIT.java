@@ -26,6 +26,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
@@ -37,11 +38,13 @@ import org.chancery.twin.Uplink;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The screen of devices, before a real engine, journal and broker. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class DevicesIT {
 
     private static final String LAMP = Terms.id(Terms.LAMP, "17");

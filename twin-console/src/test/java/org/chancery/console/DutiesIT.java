@@ -22,15 +22,18 @@ import org.chancery.engine.Ratings;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The organisation, a substitution, handing over and four eyes, as people meet them. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class DutiesIT {
 
     private static final String VISIT = """

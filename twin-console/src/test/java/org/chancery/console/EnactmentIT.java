@@ -28,16 +28,19 @@ import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
 
 /** P01 is changed by two persons, for next Monday; and by nobody alone. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class EnactmentIT {
 
     private static final Instant WEDNESDAY = Instant.parse("2026-11-25T02:00:00Z");

@@ -23,9 +23,11 @@ import org.chancery.engine.Tasks;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -34,6 +36,7 @@ import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /** A morning at the registry's inbox; pictures are left in target/screens. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class InboxBrowserIT {
 
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));

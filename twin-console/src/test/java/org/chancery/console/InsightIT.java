@@ -23,15 +23,18 @@ import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bottlenecks, variants, event logs and the documentation of P01. The logs are left in {@code target/logs}. */
 @Requires({Tool.CHROMIUM, Tool.CHINESE_FONT})
+@Tag(Suite.BROWSER)
 class InsightIT {
 
     private static final List<String> BRANCHES = List.of("seal", "tax", "hrss", "nhsa", "hpf", "bank");

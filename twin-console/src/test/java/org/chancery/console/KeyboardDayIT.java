@@ -12,12 +12,15 @@ import java.util.List;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A day at the registry by {@link Keys} alone: the page is only read, and the one file goes to a chooser that a key opened. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.ACCESSIBILITY)
 class KeyboardDayIT {
 
     private static final String NOTE = "The lease is attached.";

@@ -35,10 +35,12 @@ import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.CertificateVerifier;
 import org.chancery.ledger.verify.SealPolicy;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ArrayNode;
@@ -49,6 +51,7 @@ import tools.jackson.databind.node.ObjectNode;
  * the case is not sealed before two persons have recorded it. Pictures are left in target/screens.
  */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.FAULTS)
 class LyingLeaderIT {
 
     private static final Path PICTURES = Path.of("target", "screens");

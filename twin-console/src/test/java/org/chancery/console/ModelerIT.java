@@ -27,10 +27,12 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -38,6 +40,7 @@ import org.springframework.context.annotation.Bean;
 
 /** The screen that edits a draft's files, with a process in it. It prints how long the modeler takes. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.INTEROP)
 class ModelerIT {
 
     @TempDir

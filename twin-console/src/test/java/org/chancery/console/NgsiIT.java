@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.chancery.Application;
+import org.chancery.testkit.Suite;
 import org.chancery.twin.TwinNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -25,6 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The open interfaces through the real application: its doors, the servlet's way with types and addresses, and the settings. */
+@Tag(Suite.INTEROP)
 class NgsiIT {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();

@@ -16,14 +16,17 @@ import java.util.Map;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Engine;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An applicant is told, on the screen and by e-mail, and rates; the hotline follows up; a stranger sees the count. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class NoticesIT {
 
     private static final String ADDRESS = "chen@example.org";

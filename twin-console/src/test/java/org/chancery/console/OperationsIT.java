@@ -28,9 +28,11 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Quorum;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -42,6 +44,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What an operator's tools see of a running node: health, figures, log lines, and a disk that runs full. */
+@Tag(Suite.FAULTS)
 class OperationsIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -26,14 +26,17 @@ import org.chancery.ledger.Sealing;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./chancery witness} beside a running node with cases: it has nothing but what the node serves to anybody. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.INTEROP)
 class OutsideWitnessIT {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();

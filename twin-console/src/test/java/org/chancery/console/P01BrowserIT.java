@@ -17,6 +17,7 @@ import org.chancery.ledger.Quorum;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The bank rejects; what the other five decided stands, and the bank makes it good.
  */
 @Requires(Tool.CHROMIUM)
+@KeepInFastTier("the whole product, from an application to an offline proof")
 class P01BrowserIT {
 
     private static final String COMPANY = "乌鲁木齐云杉软件有限公司";

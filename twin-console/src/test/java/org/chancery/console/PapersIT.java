@@ -19,15 +19,18 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A task beside its case: draft, documents and comments by keyboard, and what the applicant sees of them. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class PapersIT {
 
     private static final String NOTE = "住所证明与申请不符";

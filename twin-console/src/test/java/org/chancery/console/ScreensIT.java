@@ -28,10 +28,12 @@ import org.chancery.ledger.CasePage;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.Receipt;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every screen in both languages, light and dark, on a desk and on a phone; pictures are left in target/screens. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.ACCESSIBILITY)
 class ScreensIT {
 
     private static final Path PICTURES = Path.of("target", "screens");

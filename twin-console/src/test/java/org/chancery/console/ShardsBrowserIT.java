@@ -15,14 +15,17 @@ import org.chancery.CommandRun;
 import org.chancery.engine.Shards;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An administrator adds a shard while the office works; people and programs then use it as they do the main one. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.CLUSTER)
 class ShardsBrowserIT {
 
     private static final Gallery GALLERY = new Gallery(Path.of("target", "screens"));

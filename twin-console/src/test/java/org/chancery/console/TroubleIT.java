@@ -13,15 +13,18 @@ import org.chancery.console.access.Accounts;
 import org.chancery.engine.Actor.Role;
 import org.chancery.ledger.Quorum;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What people are told when something goes wrong: what happened, what became of their work, what to do next. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class TroubleIT {
 
     private static final String COMPANY = "乌鲁木齐胡杨软件有限公司";

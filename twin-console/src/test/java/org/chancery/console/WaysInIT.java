@@ -37,10 +37,12 @@ import org.chancery.engine.Logins.Outcome;
 import org.chancery.engine.Logins.Seen;
 import org.chancery.engine.Logins.Way;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -48,6 +50,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** A real identity provider, passkeys in Chromium's virtual authenticator, the limits of sessions, and the audit of all. */
 @Requires({Tool.CHROMIUM, Tool.NODE})
+@Tag(Suite.INTEROP)
 class WaysInIT {
 
     private static final String SETTING = "--chancery.login.provider.";

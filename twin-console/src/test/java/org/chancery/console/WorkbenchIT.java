@@ -6,15 +6,18 @@ import java.nio.file.Path;
 import java.util.List;
 import org.chancery.engine.Engine;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The workbench's screens. All tests share one application: each works on its own draft and deploys nothing. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class WorkbenchIT {
 
     @TempDir

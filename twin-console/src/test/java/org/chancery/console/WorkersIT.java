@@ -30,9 +30,11 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Logins;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -45,6 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Camunda's external-task clients, as they come, against the whole application. Each waits for work, then gives one task
  * back, extends its lock, fails it and completes it; and ends another one, after a refusal, with a BPMN error.
  */
+@Tag(Suite.INTEROP)
 class WorkersIT {
 
     private static final Duration PATIENCE = Duration.ofMillis((long) Patiently.MILLIS);

@@ -24,15 +24,18 @@ import org.chancery.engine.trial.Insistence;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process operator's screens, worked in Chinese and looked at in both languages. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
 class WorkshopIT {
 
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));

@@ -35,14 +35,17 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.verify.VerifyCommand;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;
 import org.chancery.twin.state.Replica;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A minute of 10,000 devices on three real voters, with the engine that anchors it and the verifier that strangers have. */
+@Tag(Suite.CLUSTER)
 class AnchoredReadingsIT {
 
     private static final int DEVICES = 10_000;

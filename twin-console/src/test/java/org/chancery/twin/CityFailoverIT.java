@@ -29,12 +29,14 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.trial.Insistence;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.chancery.twin.CityCluster.Node;
 import org.chancery.twin.Order.Stage;
 import org.chancery.twin.Uplink.Report;
 import org.chancery.twin.ingest.Cabinet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * at any point; they change nothing of what is said here.
  */
 @Requires(Tool.POSTGRESQL)
+@Tag(Suite.POSTGRES)
 class CityFailoverIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

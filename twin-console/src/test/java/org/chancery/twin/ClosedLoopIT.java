@@ -17,10 +17,12 @@ import org.chancery.engine.Cases;
 import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.engine.Dispatch.Effect;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.chancery.twin.SimulatedCity.Setup;
 import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.SimulatedCity.Way;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * ./chancery bench city} does the same for more seeds, on three voters and without stopping the town for the office.
  */
 @Requires(Tool.SUMO)
+@Tag(Suite.INTEROP)
 class ClosedLoopIT {
 
     private static final Setup CONGESTED = new Setup(1, 300, true, false);

@@ -26,7 +26,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.util.SizeInBytes;
 import org.chancery.ledger.Entry;
 import org.chancery.ledger.LedgerException;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -223,6 +225,7 @@ class OpenSegmentTest {
 
     /** The log of a real voter, torn at each sector of its last entry, in the place where its group's others have it. */
     @Test
+    @Tag(Suite.FAULTS)
     void aTornEntryThatTheOthersAcknowledgedIsFetchedAgain() throws IOException {
         Path data = current.resolve("data");
         Path before = current.resolve("before");

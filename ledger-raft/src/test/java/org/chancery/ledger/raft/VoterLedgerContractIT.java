@@ -13,12 +13,14 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.VerifiableLedgerContractTest;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ledger contract on one Raft group with a single voter, shared by all tests. */
+@KeepInFastTier("the real ledger keeps the contract that the in-memory ledgers are tested against")
 class VoterLedgerContractIT extends VerifiableLedgerContractTest {
 
     private static LocalGroup group;

@@ -24,8 +24,10 @@ import java.util.function.UnaryOperator;
 import org.chancery.console.NodeScript;
 import org.chancery.engine.Actor.Role;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.mock.web.MockFilterChain;
@@ -36,6 +38,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 
 /** Somebody at a counter edits the address that leads to a real provider, which still knows the last person. */
 @Requires(Tool.NODE)
+@Tag(Suite.INTEROP)
 class ProviderLoginIT {
 
     private static final String REFUSED = "/login?trouble=PROVIDER_REFUSED";

@@ -30,11 +30,13 @@ import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.log.LogKey;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.web.context.support.GenericWebApplicationContext;
@@ -45,6 +47,7 @@ import org.springframework.web.servlet.DispatcherServlet;
  * whatever a server shows in the place of the truth.
  */
 @Requires(Tool.GO)
+@Tag(Suite.INTEROP)
 class MirroredLogIT {
 
     private static final String ORIGIN = "chancery.test/mirrored";

@@ -32,15 +32,18 @@ import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.SideLedgers;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.web.context.support.GenericWebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
 
 /** A side ledger over HTTP: a stranger's tool mirrors it like any other log, and any of its records comes with its proof. */
+@Tag(Suite.CLUSTER)
 class SideLogsIT {
 
     private static final int RECORDS = 1_000;

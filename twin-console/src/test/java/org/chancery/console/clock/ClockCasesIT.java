@@ -45,17 +45,20 @@ import org.chancery.rules.LegalClock;
 import org.chancery.rules.Limit;
 import org.chancery.rules.Pause;
 import org.chancery.rules.TestCalendar;
+import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The forty cases, lived through by one office in the order of time; then each who counts is held to the hand's dates. */
-@Requires(Tool.CHROMIUM)
+@KeepInFastTier("the legal clock: rules, engine, console, verifier and witnesses agree on forty cases")
 class ClockCasesIT {
 
     private static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
@@ -107,8 +110,6 @@ class ClockCasesIT {
             assertThat(System.nanoTime()).as("time until a checkpoint").isLessThan(end);
             Thread.sleep(50);
         }
-        browser = new StrangersBrowser();
-        stranger = browser.page("en", "America/New_York");
     }
 
     private static void happen(Event event) {
@@ -230,6 +231,8 @@ class ClockCasesIT {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
+    @Tag(Suite.BROWSER)
+    @Requires(Tool.CHROMIUM)
     void theVerifierInABrowser(ScriptedCase script) throws IOException {
         assertThat(recounted(script.id()))
                 .contains(
@@ -243,6 +246,8 @@ class ClockCasesIT {
     }
 
     @Test
+    @Tag(Suite.BROWSER)
+    @Requires(Tool.CHROMIUM)
     void theVerifierInABrowserNamesAnOfficeThatMiscounts() throws IOException {
         assertThat(recounted(CHEATED))
                 .contains("Legal deadline 5 January 2027 at 18:00:00", "does not follow", "tell them 2027-01-01")
@@ -300,6 +305,10 @@ class ClockCasesIT {
 
     /** What the case's page, opened from a disk, says of the clock. */
     private static String recounted(int id) throws IOException {
+        if (browser == null) { // opened on first use, because the tests in the fast tier need no browser
+            browser = new StrangersBrowser();
+            stranger = browser.page("en", "America/New_York");
+        }
         stranger.navigate(page(id).toUri().toString());
         return stranger.locator(".recount").innerText().replaceAll("\\s+", " ");
     }

@@ -22,13 +22,16 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.chancery.console.notices.MailSettings.Security;
 import org.chancery.engine.NoticeChannel.Outcome;
+import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Against a server whose certificate the JVM trusts, for the name {@code localhost}, and that wants a password. */
+@Tag(Suite.INTEROP)
 class MailTlsTest {
 
     private static final String STORE = "secret";

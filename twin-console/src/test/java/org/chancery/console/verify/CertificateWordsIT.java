@@ -13,9 +13,11 @@ import java.util.UUID;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.Receipts;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a stranger reads of certificates, of cases and of erasures, at a plain HTTP address. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.ACCESSIBILITY)
 class CertificateWordsIT {
 
     private static final Map<String, List<String>> RECORDED = Map.of(

@@ -23,9 +23,11 @@ import org.chancery.ledger.log.Receipts;
 import org.chancery.ledger.verify.Rfc6962;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a later record does to a receipt or page of a case, in the stranger's browser, and what an answer rests on. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.FAULTS)
 class LaterStatusIT {
 
     private static final String RUN = """

@@ -32,9 +32,11 @@ import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and without it.
  */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.FAULTS)
 class LogKeysBrowserIT {
 
     private static final String ORIGIN = Signers.ORIGIN;

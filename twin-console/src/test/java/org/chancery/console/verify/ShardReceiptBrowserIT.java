@@ -24,14 +24,17 @@ import org.chancery.ledger.verify.Trust;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.WitnessPolicy;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a shard proves to whoever trusts the main ledger: the browser and the command's verifier say the same. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.CLUSTER)
 class ShardReceiptBrowserIT {
 
     private static final String EAST = "chancery.example/east";

@@ -25,9 +25,11 @@ import org.chancery.ledger.log.Receipts;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.Verdict;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Browsers say of the receipt of a side ledger's record what the offline verifier says, whatever was done to it. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.CLUSTER)
 class SideReceiptBrowserIT {
 
     private static final String LOG = "chancery.example/readings";

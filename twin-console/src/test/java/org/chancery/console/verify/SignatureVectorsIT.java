@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * with the bundled curves, once with the browser's own.
  */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.INTEROP)
 class SignatureVectorsIT {
 
     private static final Path VECTORS = Path.of("../ledger-raft/src/test/resources/vectors");

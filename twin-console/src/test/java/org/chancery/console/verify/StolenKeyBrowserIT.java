@@ -20,14 +20,17 @@ import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.KeyOrders;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thief has the log's key of before: browsers believe him no more, also of whoever knows no other key. */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.FAULTS)
 class StolenKeyBrowserIT {
 
     private static final String ORIGIN = Signers.ORIGIN;

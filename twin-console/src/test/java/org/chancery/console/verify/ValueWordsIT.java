@@ -15,9 +15,11 @@ import java.util.stream.IntStream;
 import org.chancery.ledger.CasePage;
 import org.chancery.ledger.Receipt;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * clock that is not the office's.
  */
 @Requires(Tool.CHROMIUM)
+@Tag(Suite.ACCESSIBILITY)
 class ValueWordsIT {
 
     private static final String ELSEWHERE = "America/New_York";

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.chancery.twin.Fault;
 import org.chancery.twin.IntakeConfig;
@@ -25,6 +26,7 @@ import org.chancery.twin.Order;
 import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 import org.chancery.twin.Uplink;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** With programs that know nothing of ours: Debian's Mosquitto, its clients, and openssl as docs/DEVICES.md uses it. */
 @Requires({Tool.MOSQUITTO, Tool.OPENSSL})
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag(Suite.INTEROP)
 class MosquittoTest {
 
     private static final List<String> VERSIONS = List.of("mqttv5", "mqttv311");

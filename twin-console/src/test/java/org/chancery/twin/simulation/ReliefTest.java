@@ -13,12 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.chancery.twin.Forecasts.Plan;
 import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.SimulatedCity.Way;
 import org.chancery.twin.Terms;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dchancery.lag=SECONDS} another time from the jam to the orders.
  */
 @Requires(Tool.SUMO)
+@Tag(Suite.INTEROP)
 class ReliefTest {
 
     private static final List<String> ENTRIES =

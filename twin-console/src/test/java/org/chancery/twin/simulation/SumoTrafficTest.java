@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.chancery.twin.Forecasts.Outcome;
 import org.chancery.twin.Forecasts.Plan;
@@ -18,10 +19,12 @@ import org.chancery.twin.Mischief;
 import org.chancery.twin.SimulatedCity.Way;
 import org.chancery.twin.Terms;
 import org.chancery.twin.Uplink.Report;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Requires(Tool.SUMO)
+@Tag(Suite.INTEROP)
 class SumoTrafficTest {
 
     private static final String SIGNAL = Terms.id(Terms.SIGNAL, "D3");
