@@ -188,14 +188,16 @@ final class Office implements AutoCloseable {
     Page person(String name, String language, ColorScheme scheme, int width, int height) {
         Page page = visitor(language, scheme, width, height);
         // Posts what the sign-in form would post. This saves loading the whole front end once more for each person.
-        Matcher token = CSRF_TOKEN.matcher(page.request().get("login").text());
+        RequestOptions inLanguage = RequestOptions.create().setHeader("Accept-Language", language);
+        Matcher token =
+                CSRF_TOKEN.matcher(page.request().get("login", inLanguage).text());
         assertThat(token.find()).as("CSRF token on the sign-in page").isTrue();
         FormData form = FormData.create()
                 .set("username", name)
                 .set("password", PASSWORD)
                 .set("_csrf", token.group(1));
-        APIResponse response = page.request()
-                .post("login", RequestOptions.create().setForm(form).setMaxRedirects(0));
+        APIResponse response =
+                page.request().post("login", inLanguage.setForm(form).setMaxRedirects(0));
         String target = response.headers().get("location");
         assertThat(target).as("page after signing in as " + name).isNotNull().doesNotContain("login");
         page.navigate(target);
