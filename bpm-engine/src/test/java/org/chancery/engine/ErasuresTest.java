@@ -301,6 +301,32 @@ class ErasuresTest {
     }
 
     @Test
+    void erasureDestroysExactlyTheKeysItReportsAndEarlierListEntriesBecomeUnreadable() {
+        String number = file("a");
+        long filed = engine.cases().trail(applicant, number).getLast().leaf();
+        engine.tasks().complete(AMR_LI, task(AMR_LI, number), Map.of("verdict", "supplement"));
+        List<Map<String, String>> replacements = List.of(Map.of("name", "李云山"), Map.of("name", "陈思远"));
+        engine.tasks().complete(applicant, task(applicant, number), Map.of("plans", "乳品", "holders", replacements));
+        List<String> persons = engine.erasures().persons(OFFICER, number).stream()
+                .map(Person::id)
+                .toList();
+        assertThat(engine.cases().view(applicant, number, filed).fields().toString())
+                .contains("李云杉", "王胡杨");
+
+        Erasure erasure = engine.erasures().confirm(SECOND_OFFICER, request(number, "holders[2]"));
+
+        assertThat(erasure.state()).isEqualTo(State.ERASED);
+        assertThat(erasure.keys()).as("the person and both emptied places").hasSize(3);
+        assertThat(persons)
+                .filteredOn(person -> node.keys.find(person).isEmpty())
+                .as("destroyed keys")
+                .containsExactlyInAnyOrderElementsOf(erasure.keys());
+        assertThat(engine.cases().view(applicant, number, filed).fields().toString())
+                .doesNotContain("李云杉", "王胡杨")
+                .contains("奶制品");
+    }
+
+    @Test
     void anApplicantAsksForTheirOwnKeyAndAllTheirCasesTellOfItApart() throws IOException {
         String first = ended("a");
         String second = file("b");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.LicenceNode.apply;
 import static org.chancery.engine.LicenceNode.task;
 import static org.chancery.engine.casework.BareEngine.AMR_LI;
+import static org.chancery.engine.casework.BareEngine.ANALYST;
 import static org.chancery.engine.casework.BareEngine.AUDITOR;
 import static org.chancery.engine.casework.BareEngine.FOUNDER;
 import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.casework.LicenceParts;
+import org.chancery.engine.gate.Digests;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,42 @@ class NodeRecordsTest {
                     .satisfies(step ->
                             assertThat((String) step.details().get("form")).matches("[-_0-9A-Za-z]{43}"));
         }
+    }
+
+    /** Two versions of one service and a second service use the same element ids and form ids for different forms. */
+    @Test
+    void recordsNameTheFormsDeployedWithTheModelVersionOfTheirCase() {
+        try (Engine engine = node.start()) {
+            Map<String, Map<String, byte[]>> filesByCase = new HashMap<>();
+            filesByCase.put(apply(engine, "first"), LicenceParts.bundle().resources());
+            for (String service : List.of("licence", "permit")) {
+                Map<String, byte[]> files = withChangedForms(service);
+                engine.models().deploy(ANALYST, service, files);
+                filesByCase.put(engine.cases().start(FOUNDER, service, LicenceParts.application(), service), files);
+            }
+
+            filesByCase.forEach((number, files) -> {
+                engine.tasks().complete(AMR_LI, task(engine, number), Map.of("verdict", "grant"));
+                assertThat(engine.cases().trail(FOUNDER, number))
+                        .filteredOn(step -> step.details().containsKey("form"))
+                        .extracting(step -> step.element() + " " + step.details().get("form"))
+                        .containsExactly(
+                                "applied " + Digests.hash(files.get("apply.form")),
+                                "register " + Digests.hash(files.get("register.form")));
+            });
+        }
+    }
+
+    /** The files of the licence service under the given process key, which also describes every text area. */
+    private static Map<String, byte[]> withChangedForms(String service) {
+        Map<String, byte[]> files = new HashMap<>();
+        LicenceParts.bundle().resources().forEach((name, content) -> {
+            String changed = new String(content, StandardCharsets.UTF_8)
+                    .replace("id=\"licence\"", "id=\"" + service + "\"")
+                    .replace("\"type\":\"textarea\"", "\"type\":\"textarea\",\"description\":\"" + service + "\"");
+            files.put(name.replace("licence", service), changed.getBytes(StandardCharsets.UTF_8));
+        });
+        return files;
     }
 
     @Test

@@ -45,12 +45,15 @@ class DecisionLiesTest {
     }
 
     static String dmn(String id, String policy) {
+        return dmn(id, policy, rule("r1", "&gt; 5", "-", 30) + rule("r2", "-", "true", 10) + rule("r3", "-", "-", 1));
+    }
+
+    private static String dmn(String id, String policy, String rules) {
         return "<definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/'"
                 + " xmlns:camunda='http://camunda.org/schema/1.0/dmn' id='drd' name='drd' namespace='n'>"
                 + "<decision id='" + id + "' name='" + id + "' camunda:historyTimeToLive='P1D'>"
                 + "<decisionTable id='t' " + policy + ">" + input("x") + input("y")
-                + "<output id='o' name='points' typeRef='integer'/>" + rule("r1", "&gt; 5", "-", 30)
-                + rule("r2", "-", "true", 10) + rule("r3", "-", "-", 1) + "</decisionTable></decision></definitions>";
+                + "<output id='o' name='points' typeRef='integer'/>" + rules + "</decisionTable></decision></definitions>";
     }
 
     private static String input(String name) {
@@ -103,6 +106,38 @@ class DecisionLiesTest {
                 assertThat(finding.details()).containsEntry("told", told).containsEntry("expected", expected);
             }
         });
+    }
+
+    /**
+     * The engine computes the result, and the check must accept that result and no other. When all rows match, the
+     * smallest and the largest output are neither first nor last, and one output occurs twice.
+     */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"SUM, 65, 20", "MIN, -5, 20", "MAX, 30, 20", "COUNT, 4, 1"})
+    void everyCollectAggregationIsRecomputedAsTheEngineComputesIt(String aggregation, String ofAllRows, String ofOneRow)
+            throws IOException {
+        String key = "collect" + aggregation;
+        String rules = rule("r1", "&gt; 5", "-", 20)
+                + rule("r2", "&gt; 5", "-", 30)
+                + rule("r3", "&gt; 5", "-", -5)
+                + rule("r4", "-", "-", 20);
+        office.deploy(key + ".dmn", dmn(key, "hitPolicy='COLLECT' aggregation='" + aggregation + "'", rules));
+        office.deploy(key + ".bpmn", Sketch.of(key, "x, y, fee", MODEL.formatted(key)));
+
+        assertOnlyResultAccepted(key, Map.of("x", 7, "y", true), ofAllRows);
+        assertOnlyResultAccepted(key, Map.of("x", 1, "y", true), ofOneRow);
+    }
+
+    private static void assertOnlyResultAccepted(String process, Map<String, Object> inputs, String result)
+            throws IOException {
+        CaseJudgement honest = judged(process, inputs, "");
+        assertThat(honest.findings()).isEmpty();
+        assertThat(honest.ended()).isPresent();
+        assertThat(judged(process, inputs, "told fee 99; fact g fee 99").deviations())
+                .anySatisfy(finding -> {
+                    assertThat(finding.code()).isEqualTo("result-differs");
+                    assertThat(finding.details()).containsEntry("expected", result);
+                });
     }
 
     /** A row that certainly does not apply is found out even if another input is withheld. */
