@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.chancery.ledger.LedgerException;
 
 /**
  * A disk that dies at a chosen step and after that refuses everything, as for a killed process. {@link #losePower} then
@@ -89,6 +91,18 @@ public final class FaultyDisk implements Disk {
     /** Counts steps and never dies. */
     public static FaultyDisk sound() {
         return new FaultyDisk(Integer.MAX_VALUE, new Fault.NotDone());
+    }
+
+    /** Opens a store on this disk, runs the work, and kills the process, so that closing the store syncs nothing. */
+    public void runAndKill(Path folder, Consumer<LogStore> work) {
+        try (LogStore store = LogStore.open(folder, this)) {
+            work.accept(store);
+            dead = true;
+        } catch (LedgerException.Unavailable e) {
+            if (!(e.getCause() instanceof Dead)) {
+                throw e;
+            }
+        }
     }
 
     /** The disk as the next process finds it when this one was killed: what is not synced is still there, unsynced. */
