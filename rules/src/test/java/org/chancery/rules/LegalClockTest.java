@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.List;
 import org.chancery.rules.LegalClock.Roll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,31 @@ class LegalClockTest {
     })
     void countsCalendarDays(String from, int days, Roll roll, LocalDate due) {
         assertThat(clock.calendarDays(shanghai(from), days, roll).day()).isEqualTo(due);
+    }
+
+    /** The period starts on Wednesday, 25 November 2026. Without a pause, its third calendar day is a Saturday. */
+    @ParameterizedTest(name = "{0} {1} days, paused from {2} until {3} = {4}: {5}")
+    @CsvSource({
+        "3, WORKING, 2026-11-26T09:00, 2026-11-27T09:00, 2026-12-01, a paused working day is not counted",
+        "3, WORKING, 2026-11-28T09:00, 2026-11-30T09:00, 2026-11-30, a paused weekend adds nothing",
+        "3, WORKING, 2026-11-26T09:00, 2026-11-26T17:59, 2026-11-30, resumed before closing time",
+        "3, WORKING, 2026-11-26T09:00, 2026-11-26T18:00, 2026-12-01, resumed at closing time",
+        "3, WORKING, 2026-11-30T18:00, 2026-12-01T09:00, 2026-12-01, paused at the deadline",
+        "3, WORKING, 2026-11-30T18:01, 2026-12-03T09:00, 2026-11-30, paused after the deadline",
+        "3, CALENDAR, 2026-11-26T09:00, 2026-11-27T09:00, 2026-11-29, a paused day is not counted",
+        "3, CALENDAR, 2026-11-28T09:00, 2026-11-30T09:00, 2026-11-30, a paused weekend is not counted",
+        "3, CALENDAR, 2026-11-29T09:00, 2026-12-02T09:00, 2026-11-28, paused after the deadline",
+        "2, ROLLED, 2026-11-26T09:00, 2026-11-27T09:00, 2026-11-30, the pause moves the last day to a day off",
+        "3, ROLLED, 2026-11-29T09:00, 2026-11-30T09:00, 2026-11-30, resumed on the day it rolls to",
+        "3, ROLLED, 2026-11-30T09:00, 2026-12-02T09:00, 2026-12-02, it rolls past paused working days",
+        "3, ROLLED, 2026-11-30T09:00, 2026-12-05T09:00, 2026-12-07, it rolls past a pause and the next weekend",
+        "3, ROLLED, 2026-11-30T18:01, 2026-12-03T09:00, 2026-11-30, paused after the deadline"
+    })
+    void aPeriodNeitherCountsNorEndsOnAPausedDay(
+            int days, Limit.Kind kind, String pausedFrom, String pausedUntil, LocalDate due, String why) {
+        List<Pause> pauses = List.of(new Pause(shanghai(pausedFrom), shanghai(pausedUntil)));
+        Deadline deadline = clock.end(shanghai("2026-11-25T09:00"), new Limit(days, kind), pauses);
+        assertThat(deadline.day()).as(why).isEqualTo(due);
     }
 
     @Test
