@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.locationtech.jts.io.ParseException;
 import org.locationtech.jts.io.WKTReader;
 
@@ -163,6 +165,36 @@ class MirrorTest {
         assertThat(now.desired(LAMP.id())).isEmpty();
         assertThat(twin.mirror().at(NOON).reported(LAMP.id())).containsValue(reading);
         assertThat(history()).containsExactly(reading);
+    }
+
+    static List<Event> stateChanges() {
+        return List.of(
+                new Event.Described(Entity.of(Terms.LAMP, "l-2")),
+                new Event.Described(new Entity(LAMP.id(), Terms.SIGN, Map.of())),
+                new Event.Removed(LAMP.id()),
+                power(1, 0.2, Quality.TRUSTED),
+                order("1", "on", Order.Stage.CONFIRMED));
+    }
+
+    /** A restart ends the chapter. The next chapter may reuse a snapshot only if its events left that state unchanged. */
+    @ParameterizedTest
+    @MethodSource("stateChanges")
+    void theOnlyChangeInAChapterSurvivesARestart(Event change) {
+        twin.append(new Event.Described(LAMP), power(0, 0.1, Quality.TRUSTED), order("1", "on", Order.Stage.SENT));
+        twin.restart(() -> {});
+        List<Object> before = currentState();
+
+        twin.append(change);
+        List<Object> after = currentState();
+        assertThat(after).isNotEqualTo(before);
+
+        twin.restart(() -> {});
+        assertThat(currentState()).isEqualTo(after);
+    }
+
+    private List<Object> currentState() {
+        State now = twin.mirror().now();
+        return List.of(List.copyOf(now.entities()), now.reported(LAMP.id()), now.desired(LAMP.id()));
     }
 
     @Test
