@@ -10,6 +10,6 @@ class TestTierArchitectureTest {
     @Test
     void testsFollowTheTierRules() {
         TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, SpringApplication.class);
-        rules.check(6);
+        rules.check(2);
     }
 }

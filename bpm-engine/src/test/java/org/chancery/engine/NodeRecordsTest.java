@@ -89,7 +89,8 @@ class NodeRecordsTest {
                 engine.tasks().complete(AMR_LI, task(engine, number), Map.of("verdict", "grant"));
                 assertThat(engine.cases().trail(FOUNDER, number))
                         .filteredOn(step -> step.details().containsKey("form"))
-                        .extracting(step -> step.element() + " " + step.details().get("form"))
+                        .extracting(
+                                step -> step.element() + " " + step.details().get("form"))
                         .containsExactly(
                                 "applied " + Digests.hash(files.get("apply.form")),
                                 "register " + Digests.hash(files.get("register.form")));

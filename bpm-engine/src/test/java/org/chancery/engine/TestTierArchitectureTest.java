@@ -11,6 +11,6 @@ class TestTierArchitectureTest {
     void testsFollowTheTierRules() {
         TestTierRules rules =
                 TestTierRules.forModuleOf(getClass()).expensive(Quorum.class).ignoring(PostgresServer.class);
-        rules.check(4);
+        rules.check(3);
     }
 }

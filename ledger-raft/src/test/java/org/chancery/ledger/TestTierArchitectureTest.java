@@ -9,6 +9,6 @@ class TestTierArchitectureTest {
     @Test
     void testsFollowTheTierRules() {
         TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, LocalGroup.class);
-        rules.check(6);
+        rules.check(4);
     }
 }

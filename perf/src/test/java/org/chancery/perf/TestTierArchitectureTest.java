@@ -10,6 +10,6 @@ class TestTierArchitectureTest {
     void testsFollowTheTierRules() {
         // The benchmarks in src/main are the fixtures of this module, so calls are followed through them too.
         TestTierRules rules = TestTierRules.forModuleOf(getClass(), Bench.class).expensive(Quorum.class);
-        rules.check(2);
+        rules.check(1);
     }
 }

@@ -9,6 +9,6 @@ class TestTierArchitectureTest {
     @Test
     void testsFollowTheTierRules() {
         TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class);
-        rules.check(2);
+        rules.check(0);
     }
 }

@@ -187,6 +187,9 @@ final class Office implements AutoCloseable {
 
     Page person(String name, String language, ColorScheme scheme, int width, int height) {
         Page page = visitor(language, scheme, width, height);
+        if (application.isEmpty()) { // clusters and identity providers, where signing in is part of the subject
+            return signIn(page, name);
+        }
         // Posts what the sign-in form would post. This saves loading the whole front end once more for each person.
         RequestOptions inLanguage = RequestOptions.create().setHeader("Accept-Language", language);
         Matcher token =

@@ -53,7 +53,8 @@ class DecisionLiesTest {
                 + " xmlns:camunda='http://camunda.org/schema/1.0/dmn' id='drd' name='drd' namespace='n'>"
                 + "<decision id='" + id + "' name='" + id + "' camunda:historyTimeToLive='P1D'>"
                 + "<decisionTable id='t' " + policy + ">" + input("x") + input("y")
-                + "<output id='o' name='points' typeRef='integer'/>" + rules + "</decisionTable></decision></definitions>";
+                + "<output id='o' name='points' typeRef='integer'/>" + rules
+                + "</decisionTable></decision></definitions>";
     }
 
     private static String input(String name) {

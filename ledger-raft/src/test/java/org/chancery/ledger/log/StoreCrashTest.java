@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +84,7 @@ class StoreCrashTest {
 
     /** The 65,536th leaf fills a tile of the second level and a file of ids: every step of these, others by sample. */
     @Test
+    @Tag(Suite.FAULTS)
     void stepsOfSealingATileOfTheSecondLevelAndOfMakingTheIdsAgain() throws IOException {
         CrashTable table = new CrashTable(seed, folder, 76_454, 10, 1, false);
         table.surely(step -> step.contains("ids") || step.contains("tile/1"));

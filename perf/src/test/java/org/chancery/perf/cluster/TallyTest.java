@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.chancery.perf.Spread;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TallyTest {
@@ -55,6 +57,7 @@ class TallyTest {
 
     @Test
     @Requires(Tool.PROCFS)
+    @Tag(Suite.FAULTS)
     void whatAChildTakesCountsWhileItLivesAndAfterwards() throws Exception {
         Process shell = new ProcessBuilder(
                         "sh", "-c", "i=0; while [ $i -lt 300000 ]; do i=$((i+1)); done & wait; read end")

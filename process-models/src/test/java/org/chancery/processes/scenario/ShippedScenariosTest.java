@@ -20,8 +20,8 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Scenarios;
 import org.chancery.engine.Scenarios.Part;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.engine.trial.InMemoryLedger;
+import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.processes.city.CityServices;
 import org.chancery.processes.est.EstChecks;
 import org.chancery.processes.est.EstService;
@@ -31,7 +31,6 @@ import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The scenarios that come with the services, by the very call that the analyst's screen makes. */
 class ShippedScenariosTest {
@@ -41,12 +40,11 @@ class ShippedScenariosTest {
     private static final ServiceBundle EST = EstService.bundle(LEGAL);
     private static final ServiceBundle EVL = EvlService.bundle(LEGAL);
 
-    private static Quorum quorum;
     private static Engine engine;
 
     /** Long after the days on which they play: whom a scenario calls unborn is born by then. */
     @BeforeAll
-    static void open(@TempDir Path data) {
+    static void open() {
         Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
         EngineConfig config = new EngineConfig(
                 "engine-1",
@@ -55,14 +53,12 @@ class ShippedScenariosTest {
                 List.of(EVL, EST),
                 EstChecks.all(clock, LEGAL),
                 false);
-        quorum = Quorum.start(QuorumConfig.singleMachine("scenarios.example/main", data));
-        engine = EngineNode.start(config, quorum.ledger(), quorum.personKeys());
+        engine = EngineNode.start(config, new InMemoryLedger(), new KeysInMemory());
     }
 
     @AfterAll
     static void close() {
         engine.close();
-        quorum.close();
     }
 
     @Test
