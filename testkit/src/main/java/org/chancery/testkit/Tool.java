@@ -76,14 +76,18 @@ public enum Tool {
             "run the tests as root on Linux",
             () -> program("mount").filter(mount -> succeeds("unshare", "--mount", "true"))),
 
-    /** Simulated hosts, each with its own network namespace, throttled disk and adjustable clock. */
+    /** Simulated hosts, each with its own network namespace, disk and adjustable clock. */
     TEST_HOSTS(
-            "network namespaces, loop devices and the cgroup v1 blkio controller",
+            "network namespaces and loop devices",
             "apt-get install iproute2 nftables vde-switch vde-wirefilter faketime e2fsprogs; run as root on Linux",
             () -> program("ip")
                     .filter(ip -> hasPrograms("nft", "vde_switch", "wirefilter", "faketime", "mkfs.ext4"))
-                    .filter(ip -> succeeds("unshare", "--net", "true") && succeeds("losetup", "-f"))
-                    .filter(ip -> Files.isWritable(Path.of("/sys/fs/cgroup/blkio/cgroup.procs"))));
+                    .filter(ip -> succeeds("unshare", "--net", "true") && succeeds("losetup", "-f"))),
+
+    DISK_THROTTLING(
+            "the cgroup v1 blkio controller",
+            "boot Linux with systemd.unified_cgroup_hierarchy=0 and run the tests as root",
+            () -> existing("/sys/fs/cgroup/blkio/cgroup.procs").filter(Files::isWritable));
 
     /** Set by the build for test JVMs. Benchmarks use tools without declaring them. */
     private static final String DECLARATION_REQUIRED = "chancery.tools.declared";

@@ -31,4 +31,11 @@ class SurviveIT {
         assertThat(new SurviveRounds(folder, seed, System.out).run(Duration.ZERO))
                 .isEmpty();
     }
+
+    /** The run above leaves out faults that this machine cannot cause. This test makes that visible, as a skip. */
+    @Test
+    @Requires(Tool.DISK_THROTTLING)
+    void noFaultIsLeftOut() {
+        assertThat(Fault.leftOut(true)).isEmpty();
+    }
 }
