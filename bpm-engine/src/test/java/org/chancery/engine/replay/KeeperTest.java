@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -18,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.assertj.core.api.ThrowingConsumer;
 import org.chancery.engine.Availability;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
@@ -65,6 +67,34 @@ class KeeperTest extends OneNode {
             awaitOpen();
             assertThatThrownBy(connection::commit).isInstanceOf(GateRefused.class);
         }
+        databaseEqualsLedger();
+    }
+
+    /** What the first statement saw may be stale after a reopening, even if all changes are made later. */
+    @Test
+    void aTransactionThatSpansAReopeningIsRefusedAndItsRetryCommits() throws Exception {
+        String query = "select VALUE_ from ACT_GE_PROPERTY";
+        Map<String, ThrowingConsumer<Connection>> firstStatements = Map.of(
+                "prepared query", connection -> connection.prepareStatement(query).executeQuery(),
+                "plain query", connection -> connection.createStatement().executeQuery(query),
+                "update", OneNode::change);
+        try (Connection connection = node.gated.getConnection()) {
+            connection.setAutoCommit(false);
+            for (String first : firstStatements.keySet()) {
+                firstStatements.get(first).accept(connection);
+                node.gate.close();
+                awaitOpen();
+                long leaves = ledger.head().size();
+                change(connection);
+                assertThatThrownBy(connection::commit, "commit after a stale %s", first)
+                        .satisfies(e ->
+                                assertThat(GateRefused.reason(e)).containsInstanceOf(EngineException.NotCurrent.class));
+                assertThat(ledger.head().size()).isEqualTo(leaves);
+            }
+            change(connection);
+            connection.commit();
+        }
+        assertThat(count("ACT_GE_PROPERTY where VALUE_ = '7'")).isOne();
         databaseEqualsLedger();
     }
 
