@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every construct of BPMN that may be deployed: what the real engine did is lawful, each lie about it is named. */
 class ConstructsTest {
@@ -121,6 +123,38 @@ class ConstructsTest {
             assertThat(finding.element()).isEqualTo("g");
             assertThat(finding.details()).containsEntry("facts", "x");
         });
+    }
+
+    /** Public records do not identify persons or show what an expression evaluated to. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "camunda:assignee='p-amr'>",
+                "camunda:assignee='${person}'>",
+                "camunda:candidateUsers='p-amr'>",
+                "camunda:assignee='p-amr' camunda:candidateUsers='p-amr'>",
+                "camunda:candidateGroups='${group}'>",
+                "><humanPerformer><resourceAssignmentExpression><formalExpression>p-amr</formalExpression>"
+                        + "</resourceAssignmentExpression></humanPerformer>",
+                "><potentialOwner><resourceAssignmentExpression><formalExpression>user(p-amr)</formalExpression>"
+                        + "</resourceAssignmentExpression></potentialOwner>"
+            })
+    void aTaskAssignmentThatCannotBeCheckedIsReportedAsNotJudged(String assignment) throws IOException {
+        String model = Sketch.of("assigned", "", """
+                start s
+                user a
+                end e
+                s -> a
+                a -> e
+                """);
+        office.deploy("assigned.bpmn", model.replace("<userTask id='a'>", "<userTask id='a' " + assignment));
+        List<Leaf> before = office.all();
+        List<Leaf> made = office.run("assigned", Map.of("person", "p-amr", "group", "amr"), "complete a");
+        CaseJudgement judged = judge(office, before, new Forger(made).written());
+        assertThat(judged.notJudged())
+                .extracting(finding -> finding.code() + " " + finding.element())
+                .containsExactly("duty a");
+        assertThat(judged.verdict()).isEqualTo(CaseJudgement.Verdict.NOT_JUDGED);
     }
 
     @Test
