@@ -29,20 +29,26 @@ final class ToolLocator {
                 .or(() -> existing("/Applications/Chromium.app/Contents/MacOS/Chromium"));
     }
 
-    /** Debian keeps the server's programs off {@code PATH}, in one directory per major version. */
+    /**
+     * Needs one directory with all of the server's programs, so a few links to them on {@code PATH} are not enough. Debian
+     * keeps them off {@code PATH}, in one directory per major version.
+     */
     static Optional<Path> postgresql() {
-        return program("initdb").map(Path::getParent).or(() -> {
-            try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
-                return versions.filter(
-                                version -> version.getFileName().toString().matches("\\d+"))
-                        .filter(version -> Files.isExecutable(version.resolve("bin/initdb")))
-                        .max(Comparator.comparing(version ->
-                                Integer.parseInt(version.getFileName().toString())))
-                        .map(version -> version.resolve("bin"));
-            } catch (IOException notInstalled) {
-                return Optional.empty();
-            }
-        });
+        return program("initdb")
+                .filter(initdb -> Files.isExecutable(initdb.resolveSibling("pg_basebackup")))
+                .map(Path::getParent)
+                .or(() -> {
+                    try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
+                        return versions.filter(version ->
+                                        version.getFileName().toString().matches("\\d+"))
+                                .filter(version -> Files.isExecutable(version.resolve("bin/initdb")))
+                                .max(Comparator.comparing(version ->
+                                        Integer.parseInt(version.getFileName().toString())))
+                                .map(version -> version.resolve("bin"));
+                    } catch (IOException notInstalled) {
+                        return Optional.empty();
+                    }
+                });
     }
 
     static Optional<Path> node() {

@@ -75,7 +75,8 @@ class KeeperTest extends OneNode {
     void aTransactionThatSpansAReopeningIsRefusedAndItsRetryCommits() throws Exception {
         String query = "select VALUE_ from ACT_GE_PROPERTY";
         Map<String, ThrowingConsumer<Connection>> firstStatements = Map.of(
-                "prepared query", connection -> connection.prepareStatement(query).executeQuery(),
+                "prepared query",
+                        connection -> connection.prepareStatement(query).executeQuery(),
                 "plain query", connection -> connection.createStatement().executeQuery(query),
                 "update", OneNode::change);
         try (Connection connection = node.gated.getConnection()) {

@@ -123,7 +123,8 @@ final class Appending {
         return committed;
     }
 
-    private Committed ended(Asked asked, long deadline) {
+    /** Waits for the outcome of an append until the deadline, a value of {@link System#nanoTime}. */
+    Committed ended(Asked asked, long deadline) {
         try {
             return asked.answer().await(deadline - System.nanoTime());
         } catch (TimeoutException e) {

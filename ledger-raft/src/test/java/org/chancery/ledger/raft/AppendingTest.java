@@ -3,7 +3,6 @@ package org.chancery.ledger.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,14 +30,14 @@ class AppendingTest {
 
     @ParameterizedTest
     @EnumSource
-    void anEntryNotYetInTheRaftLogIsRefusedAndCannotEnterIt(Reason reason) throws Exception {
+    void anEntryNotYetInTheRaftLogIsRefusedAndCannotEnterIt(Reason reason) {
         assertThat(stopWaiting(reason)).isInstanceOf(LedgerException.NoQuorum.class);
         assertThat(delivery.propose(entry.id())).isFalse();
     }
 
     @ParameterizedTest
     @EnumSource
-    void anEntryInTheRaftLogHasAnUnknownOutcomeAndALateCommitReachesTheFollower(Reason reason) throws Exception {
+    void anEntryInTheRaftLogHasAnUnknownOutcomeAndALateCommitReachesTheFollower(Reason reason) {
         List<UUID> followed = new ArrayList<>();
         delivery.follow(leaf -> followed.add(leaf.id()), () -> 0);
         assertThat(delivery.propose(entry.id())).isTrue();
@@ -49,18 +48,16 @@ class AppendingTest {
         assertThat(followed).containsExactly(entry.id());
     }
 
-    /** Returns what the caller gets. Calls the waiting step by reflection, because the steps before it need Raft. */
-    private Throwable stopWaiting(Reason reason) throws NoSuchMethodException {
-        Method ended = Appending.class.getDeclaredMethod("ended", Asked.class, long.class);
-        ended.setAccessible(true);
+    /** Returns what the caller gets. */
+    private Throwable stopWaiting(Reason reason) {
         Asked asked = new Asked(null, new Proposal(1, entry), wait);
         boolean interrupt = reason == Reason.INTERRUPT;
         long deadline = System.nanoTime() + (interrupt ? Duration.ofMinutes(1).toNanos() : 0);
         if (interrupt) {
             Thread.currentThread().interrupt();
         }
-        Throwable thrown = catchThrowable(() -> ended.invoke(appending, asked, deadline));
+        Throwable thrown = catchThrowable(() -> appending.ended(asked, deadline));
         assertThat(Thread.interrupted()).as("interrupt flag").isEqualTo(interrupt);
-        return thrown.getCause();
+        return thrown;
     }
 }
