@@ -59,6 +59,7 @@ final class Voter implements AutoCloseable {
     private final RaftServer server;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
+    private final SnapshotNotificationGuard snapshotGuard = new SnapshotNotificationGuard();
 
     /** By group; those that Raft finds in its storage it asks for by itself. */
     private final Map<RaftGroupId, Part> parts = new ConcurrentHashMap<>();
@@ -90,6 +91,7 @@ final class Voter implements AutoCloseable {
         this.store = store;
         List<Part> begun = room.build(this::peersOf);
         begun.forEach(part -> parts.put(part.group().getGroupId(), part));
+        snapshotGuard.install(tls);
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(id))
                 .setProperties(properties)
@@ -162,6 +164,7 @@ final class Voter implements AutoCloseable {
         parts.put(group, part);
         for (RaftGroupId known : server.getGroupIds()) {
             if (known.equals(group)) {
+                snapshotGuard.markStarted(group);
                 return;
             }
         }
@@ -171,6 +174,7 @@ final class Voter implements AutoCloseable {
         if (!reply.isSuccess()) {
             throw new IOException("the group of " + part.name() + " was not added", reply.getException());
         }
+        snapshotGuard.markStarted(group);
     }
 
     private static Path storage(RaftProperties properties, RaftGroupId group) {
