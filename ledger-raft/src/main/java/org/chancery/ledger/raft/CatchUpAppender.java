@@ -36,6 +36,9 @@ final class CatchUpAppender extends GrpcLogAppender {
     /** Where the log ended when the last attempt found nothing to send. */
     private volatile long fruitlessAt = RaftLog.INVALID_LOG_INDEX;
 
+    /** Hides the intermediate values of {@link #rewindTo} from the sending thread. */
+    private final Object indexLock = new Object();
+
     private CatchUpAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
         super(leader, state, follower);
     }
@@ -43,7 +46,10 @@ final class CatchUpAppender extends GrpcLogAppender {
     @Override
     public AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat) throws RaftLogIOException {
         long end = getRaftLog().getNextIndex();
-        AppendEntriesRequestProto request = super.newAppendEntriesRequest(call, heartbeat);
+        AppendEntriesRequestProto request;
+        synchronized (indexLock) {
+            request = super.newAppendEntriesRequest(call, heartbeat);
+        }
         fruitlessAt = request == null ? end : RaftLog.INVALID_LOG_INDEX;
         return request;
     }
@@ -55,7 +61,9 @@ final class CatchUpAppender extends GrpcLogAppender {
 
     @Override
     public boolean shouldInstallSnapshot(boolean hasSnapshot) {
-        return super.shouldInstallSnapshot(hasSnapshot) && !goesOnFromItsSnapshot();
+        synchronized (indexLock) {
+            return super.shouldInstallSnapshot(hasSnapshot) && !goesOnFromItsSnapshot();
+        }
     }
 
     private boolean goesOnFromItsSnapshot() {
@@ -69,9 +77,25 @@ final class CatchUpAppender extends GrpcLogAppender {
     @Override
     protected long getNextIndexForInconsistency(long requestFirst, long replyNext) {
         if (replyNext <= getFollower().getMatchIndex() && !mayBeLate(requestFirst)) {
-            getFollower().setSnapshotIndex(replyNext - 1);
+            rewindTo(replyNext);
         }
         return super.getNextIndexForInconsistency(requestFirst, replyNext);
+    }
+
+    /**
+     * Lowers the follower's match and next index, and marks its snapshot index as unknown.
+     *
+     * <p>A rejection does not say where the follower's snapshot ends, and it may predate a completed copy. With a wrong
+     * snapshot index the leader would send entries without their predecessor forever, and the follower would fail on
+     * each request. With an unknown one it sends a snapshot notification, and the reply contains the real index.
+     */
+    private void rewindTo(long next) {
+        synchronized (indexLock) {
+            // The only way to lower the match index. It also resets the next index.
+            getFollower().setSnapshotIndex(RaftLog.INVALID_LOG_INDEX);
+            getFollower().updateMatchIndex(next - 1);
+            getFollower().updateNextIndex(next);
+        }
     }
 
     /**

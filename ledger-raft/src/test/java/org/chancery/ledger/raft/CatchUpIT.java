@@ -2,8 +2,12 @@ package org.chancery.ledger.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.chancery.ledger.Head;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.log.LogStore;
@@ -67,6 +71,49 @@ class CatchUpIT {
             Records.appendSurely(group.ledger());
             assertThat(Records.createSurely(group.personKeys(), "p-1")).isNotEmpty();
         }
+    }
+
+    /** A follower rejects heartbeats while it copies. Such a reply can reach the leader after the copy is complete. */
+    @Test
+    void lateHeartbeatRejectionDoesNotStopReplication() throws ReflectiveOperationException {
+        try (LocalGroup group = Records.start(data, 1)) {
+            Records.appendSurely(group.ledger(), 60);
+            group.stop("voter-3");
+            PurgedLog.byRestartingTheOthers(data, group, 0);
+            group.start("voter-3");
+            Records.appendSurely(group.ledger());
+            CatchUpAppender appender = appenderTo("voter-3", group);
+            Records.await(
+                    "voter-3 to acknowledge all entries",
+                    () -> appender.getFollower().getMatchIndex()
+                            == appender.getRaftLog().getNextIndex() - 1);
+
+            // What Ratis does with the reply of a follower whose log ended where the leader's log begins.
+            long replyNext = appender.getRaftLog().getStartIndex();
+            appender.getFollower()
+                    .setNextIndex(appender.getNextIndexForInconsistency(RaftLog.INVALID_LOG_INDEX, replyNext));
+
+            group.stop("voter-2");
+            Records.appendSurely(group.ledger());
+            assertThat(group.ledger().head().size()).isEqualTo(122);
+        }
+    }
+
+    /** Ratis has no public accessor for a leader's appenders. */
+    private static CatchUpAppender appenderTo(String follower, LocalGroup group) throws ReflectiveOperationException {
+        Object role = invoke(group.slot("voter-1").required().voter().ledger(), "getRole");
+        Object leader = ((Optional<?>) invoke(role, "getLeaderState")).orElseThrow();
+        return ((Stream<?>) invoke(leader, "getLogAppenders"))
+                .map(CatchUpAppender.class::cast)
+                .filter(appender -> appender.getFollowerId().toString().equals(follower))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Object invoke(Object target, String name) throws ReflectiveOperationException {
+        Method method = target.getClass().getDeclaredMethod(name);
+        method.setAccessible(true);
+        return method.invoke(target);
     }
 
     /** The copy is complete, but Raft did not come to drop the log that it replaces. */
