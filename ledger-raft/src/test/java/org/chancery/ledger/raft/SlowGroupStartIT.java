@@ -57,7 +57,11 @@ class SlowGroupStartIT {
 
             Records.await(
                     "voter-3 to become a voter",
-                    () -> newcomer.division(group).getRaftConf().getCurrentPeers().size() == 3);
+                    () -> newcomer.division(group)
+                                    .getRaftConf()
+                                    .getCurrentPeers()
+                                    .size()
+                            == 3);
         }
     }
 
