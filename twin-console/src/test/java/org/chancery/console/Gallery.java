@@ -82,6 +82,10 @@ public final class Gallery {
     /** The wide screen has the desk's layout, and in the dark nothing but colours differs: no rule is asked twice. */
     private void look(Page page, String name, int width) {
         page.setViewportSize(width, HEIGHT);
+        // The layout shows or hides its drawer in the frame after a resize. Before that, the content has the wrong
+        // width.
+        page.evaluate(
+                "async () => { await new Promise(requestAnimationFrame); await new Promise(requestAnimationFrame); }");
         sideways(page, name);
         if (width == WIDE && !SCREENSHOTS) {
             return;

@@ -16,6 +16,11 @@ class DifferenceRows extends Rows {
 
     DifferenceRows(String caption, List<String> columns, List<Difference> differences) {
         super(caption, columns);
+        // Long values make the table scroll, and it has no link through which the keyboard could reach it.
+        getElement()
+                .setAttribute("tabindex", "0")
+                .setAttribute("role", "region")
+                .setAttribute("aria-label", caption);
         differences.stream()
                 .limit(SHOWN)
                 .forEach(cell -> row(
