@@ -69,6 +69,20 @@ class GateCommitTest extends OneNode {
 
     /** An act that was taken to the next leader, while this one stood still: its record says what was changed there. */
     @Test
+    void aRefusedCommitIsRolledBackBeforeTheConnectionIsReused() throws Exception {
+        try (Connection connection = node.gated.getConnection()) {
+            connection.setAutoCommit(false);
+            change(connection);
+            ledger.fail(Fault.NO_QUORUM, 1);
+            assertThatThrownBy(connection::commit).isInstanceOf(GateRefused.class);
+            connection.commit();
+        }
+        awaitOpen();
+        assertThat(count("ACT_GE_PROPERTY where VALUE_ = '7'")).isZero();
+        databaseEqualsLedger();
+    }
+
+    @Test
     void aRecordOfTheSameIdFromAnotherTermIsNotTakenForOnesOwn() throws Exception {
         begin();
         String task = task();

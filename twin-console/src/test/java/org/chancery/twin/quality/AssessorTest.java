@@ -67,6 +67,13 @@ class AssessorTest {
     }
 
     @Test
+    void aStuckNeighbourDoesNotConfirmASpoofedReading() {
+        assertThat(course(17, minute -> traffic(minute, 80, 10 + minute % 3, 11 + minute % 2)))
+                .endsWith(STUCK);
+        assertThat(traffic(17, 80, 85, 12)).startsWith(STUCK, NEIGHBOURS_DISAGREE);
+    }
+
+    @Test
     void anEmptyRoadIsNotStuck() {
         assertThat(course(400, minute -> together(minute, Terms.DETECTOR, Terms.SPEED, 50.0, Terms.OCCUPANCY, 0.0)))
                 .containsExactly(TRUSTED);
