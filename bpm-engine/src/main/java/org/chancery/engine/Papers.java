@@ -68,7 +68,7 @@ public interface Papers {
     @Changes
     String attachAbout(Actor actor, String caseNumber, String name, byte[] content, Set<String> about);
 
-    /** The same, without saying whom it is about. A leader of the last release knows this act alone. */
+    /** Attaches a document that is about all parties of the case. */
     @Changes
     default String attach(Actor actor, String caseNumber, String name, byte[] content) {
         return attachAbout(actor, caseNumber, name, content, Set.of());
@@ -97,7 +97,7 @@ public interface Papers {
     @Changes
     String commentAbout(Actor actor, String caseNumber, String text, List<Actor> mentioned, Set<String> about);
 
-    /** The same, without saying whom it is about. A leader of the last release knows this act alone. */
+    /** Adds a comment without listing the parties that it is about. */
     @Changes
     default String comment(Actor actor, String caseNumber, String text, List<Actor> mentioned) {
         return commentAbout(actor, caseNumber, text, mentioned, Set.of());

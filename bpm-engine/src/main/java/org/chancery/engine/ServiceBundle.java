@@ -5,35 +5,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A public service as it ships: its models, forms and texts, and the work its models call by name.
+ * A shipped public service: its models, forms, texts and service task handlers.
  *
- * @param name name of the deployment, e.g. {@code est}
- * @param resources file name to content, see {@link Models#deploy}
- * @param works name to work; a model calls it as {@code camunda:delegateExpression="${name}"}
- * @param counting how the office counts days, if its works start clocks; the same for all services of a node
- * @param limits by process key, those with which its works start clocks: a case of an earlier release, which has dates
- *     alone, gets a clock with the first that gives just these dates
- * @param scenarios file name to content, with which the first draft of the service begins; they are not deployed
+ * @param name the deployment name, e.g. {@code est}
+ * @param resources content by file name, see {@link Models#deploy}
+ * @param works handlers by name; a model calls one with {@code camunda:delegateExpression="${name}"}
+ * @param counting the business calendar, if a handler starts a legal clock; the same for all services of a node
+ * @param scenarios content by file name; copied into the service's first draft, but not deployed
  */
-public record ServiceBundle(
-        String name,
-        Map<String, byte[]> resources,
-        Map<String, Work> works,
-        Optional<Counting> counting,
-        Map<String, List<Limits>> limits,
-        Map<String, String> scenarios) {
+public record ServiceBundle(String name, Map<String, byte[]> resources, Map<String, Work> works, Optional<Counting> counting, Map<String, String> scenarios) {
 
-    /** Of a service that comes without scenarios. */
-    public ServiceBundle(
-            String name,
-            Map<String, byte[]> resources,
-            Map<String, Work> works,
-            Optional<Counting> counting,
-            Map<String, List<Limits>> limits) {
-        this(name, resources, works, counting, limits, Map.of());
-    }
-
-    /** Of a service that has no cases from before there were clocks. */
+    /** Creates a bundle without scenarios. */
     public ServiceBundle(
             String name, Map<String, byte[]> resources, Map<String, Work> works, Optional<Counting> counting) {
         this(name, resources, works, counting, Map.of());
@@ -47,7 +29,6 @@ public record ServiceBundle(
     public ServiceBundle {
         resources = Map.copyOf(resources);
         works = Map.copyOf(works);
-        limits = Map.copyOf(limits);
         scenarios = Map.copyOf(scenarios);
     }
 }

@@ -30,7 +30,6 @@ import org.chancery.engine.Duties.Position;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casefile.Transactions;
-import org.chancery.engine.duty.LateJurisdictions;
 import org.chancery.engine.model.DeployedFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -210,74 +209,6 @@ class DutiesTest {
         duties.place(ADMIN, "p-leaving", "", false);
         office.refused("task.other-position", () -> office.tasks.claim(clerk, task));
         office.refused("", () -> duties.enrol(List.of(moved, FOUNDER))); // nothing new: no record
-    }
-
-    /** As the release before version 2 of the schema left it. */
-    private static Transactions withoutJurisdictions(EngineNode node, List<String> numbers) {
-        Transactions transactions = new Transactions(
-                (ProcessEngineConfigurationImpl) node.processEngine().getProcessEngineConfiguration());
-        numbers.forEach(number -> transactions.run(connection -> {
-            Sql.change(connection, "update CH_CASE set JURISDICTION_ = null where NUMBER_ = ?", number);
-            return number;
-        }));
-        return transactions;
-    }
-
-    @Test
-    void earlierCasesGetTheJurisdictionThatTheyWereFiledForAStretchAtATimeAndOnce() {
-        Actor clerk = placed("p-old-north", Role.CLERK, "registrar");
-        List<String> south = List.of(office.file("permit", "653101"), office.file("permit", "653102"));
-        String north = office.file("permit", "650102");
-        String nowhere = office.file("survey", "653101");
-        office.node.processEngine().getRuntimeService().setVariable(office.instance(north), "district", "653101");
-        Transactions transactions = withoutJurisdictions(office.node, List.of(south.get(0), south.get(1), north));
-        assertThat(inbox(clerk)).containsAll(south);
-
-        DeployedFiles files = new DeployedFiles(office.node.processEngine().getRepositoryService());
-        long head = office.ledger.head().size();
-        Runnable round = new LateJurisdictions(transactions, files, CLOCK, 1);
-        IntStream.range(0, 100).forEach(again -> round.run());
-        assertThat(inbox(clerk)).contains(north, nowhere).doesNotContainAnyElementsOf(south);
-        assertThat(office.ledger.leaves(head, office.ledger.head().size()))
-                .map(leaf -> new String(leaf.publicPart(), UTF_8))
-                .allMatch(record -> record.contains("jurisdictions-noted"))
-                .filteredOn(record -> record.contains("\"count\":1"))
-                .hasSize(3);
-
-        withoutJurisdictions(office.node, south);
-        office.refused("", () -> new LateJurisdictions(transactions, files, CLOCK, 100).run());
-    }
-
-    @Test
-    void aLeaderSeesToThatByItself(@TempDir Path folder) throws InterruptedException {
-        LicenceNode node = new LicenceNode(folder);
-        String number;
-        try (Engine before = node.start(node.keys, ListedPermits.bundle())) {
-            number = ListedPermits.file(before, "653101", "earlier", Map.of());
-            withoutJurisdictions((EngineNode) before, List.of(number));
-        }
-        try (Engine after = node.start(node.keys, ListedPermits.bundle())) {
-            Transactions transactions = withoutJurisdictions((EngineNode) after, List.of());
-            until(
-                    "its jurisdiction is noted",
-                    () -> transactions
-                            .run(connection -> new CaseTable(connection).jurisdiction(number))
-                            .equals(Optional.of("653101")));
-            LicenceNode.agrees(after);
-        }
-    }
-
-    @Test
-    void whileTheFirstVersionIsInForceEnrolmentStopsShortOfTheGate() {
-        Transactions transactions = new Transactions(
-                (ProcessEngineConfigurationImpl) office.node.processEngine().getProcessEngineConfiguration());
-        office.refused(
-                "nodes.not-upgraded",
-                () -> transactions.run(connection -> {
-                    Sql.change(connection, "delete from CH_REGISTER where REGISTER_ = ?", "chancery.schema");
-                    duties.enrol(List.of(DutyOffice.staff("p-early", Set.of(Role.CLERK), "amr")));
-                    throw new IllegalStateException("only the gate would have refused it");
-                }));
     }
 
     @Test

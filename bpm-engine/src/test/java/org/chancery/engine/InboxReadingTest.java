@@ -150,14 +150,6 @@ class InboxReadingTest {
         assertThat(ListedPermits.titles(engine, AMR_LI, here.searching(number))).containsExactly("broken");
         assertThat(ListedPermits.titles(engine, AMR_LI, here.searching("Elm"))).containsExactly("sound");
 
-        String asOfTheLastRelease = "update CH_CASE set INDEXED_ = null where NUMBER_ = ?";
-        transactions().run(connection -> Sql.change(connection, asOfTheLastRelease, number));
-        String left = "select NUMBER_ from CH_CASE where INDEXED_ is null";
-        LicenceNode.until(
-                "the round that enters older cases to get past it",
-                () -> transactions()
-                        .run(connection ->
-                                Sql.ask(connection, left, row -> true).isEmpty()));
     }
 
     @Test

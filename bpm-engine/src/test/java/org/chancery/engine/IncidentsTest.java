@@ -212,21 +212,13 @@ class IncidentsTest {
     }
 
     @Test
-    void aNoteIsSealedAndGoesWithAPersonOfItsCasesWhileOneOfTheLastReleaseIsRead() {
+    void noteIsEncryptedAndErasedWithAnyOfItsSubjects() {
         stuck(1);
         String cause = causes().getFirst().id();
-        office.sql(connection -> Sql.change(
-                connection,
-                "insert into CH_CAUSE_NOTE (CAUSE_, TEXT_, BY_, AT_) values (?, ?, ?, ?)",
-                cause,
-                "As it was kept before",
-                ADMIN.personId(),
-                0L));
-        assertThat(causes().getFirst().note().orElseThrow().text()).isEqualTo("As it was kept before");
 
         office.operations().note(OPERATOR, cause, "The tall widow rang twice");
         assertThat(causes().getFirst().note().orElseThrow().text()).isEqualTo("The tall widow rang twice");
-        assertThat(kept("select TEXT_, SEALED_ from CH_CAUSE_NOTE")).doesNotContain("widow", "kept before");
+        assertThat(kept("select BY_, SEALED_ from CH_CAUSE_NOTE")).doesNotContain("widow");
         office.node.keys.erase(FOUNDER.personId());
         assertThat(causes().getFirst().note()).isEmpty();
         office.operations().note(OPERATOR, cause, "The post office is being asked");

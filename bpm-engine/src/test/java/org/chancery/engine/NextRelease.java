@@ -56,7 +56,7 @@ final class NextRelease extends URLClassLoader {
 
     @Override
     public InputStream getResourceAsStream(String name) {
-        if (name.equals("org/chancery/engine/schema/version-" + VERSION + ".sql")) {
+        if (name.equals("org/chancery/engine/schema/core/version-" + VERSION + ".sql")) {
             return stream(CHANGES);
         }
         if (name.endsWith(".create.engine.sql")) {

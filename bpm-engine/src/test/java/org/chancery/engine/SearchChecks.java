@@ -111,23 +111,6 @@ abstract class SearchChecks extends InboxChecks {
     }
 
     @Test
-    void theLeaderMakesTheCasesOfTheLastReleaseFindable() throws InterruptedException {
-        String number = file("33", "from before", Map.of("address", "老巷3号"));
-        engine().tasks().complete(AMR_LI, ListedPermits.task(engine(), AMR_LI, number), Map.of("licence", "L-33"));
-        engine().tasks().complete(TAX_ZHAO, ListedPermits.task(engine(), TAX_ZHAO, number), Map.of());
-        transactions().run(connection -> {
-            String root =
-                    new CaseTable(connection).byNumber(number).orElseThrow().rootId();
-            assertThat(Sql.change(connection, "delete from CH_TERM where ROOT_ID_ = ?", root))
-                    .isPositive();
-            return Sql.change(connection, "update CH_CASE set INDEXED_ = null where NUMBER_ = ?", number);
-        });
-
-        LicenceNode.until("its texts are entered", () -> !cases(AMR_LI, "老巷3号").isEmpty());
-        assertThat(cases(TAX_ZHAO, "l33")).containsExactly(number);
-    }
-
-    @Test
     void whoeverWasErasedIsFoundNoMore() {
         String erased = file("18", "erased", Map.of("citizen", CITIZEN));
         String keyless = file("18", "keyless", Map.of("citizen", CITIZEN));

@@ -71,9 +71,7 @@ public final class AlertDesk implements Alerts {
     private List<Course> standing(Optional<Instant> moment) {
         return transactions.run(connection -> {
             AlertTable table = new AlertTable(connection);
-            return VersionInForce.of(connection) < AlertTable.SINCE
-                    ? List.of()
-                    : moment.map(table::standingAt).orElseGet(table::standing);
+            return  moment.map(table::standingAt).orElseGet(table::standing);
         });
     }
 

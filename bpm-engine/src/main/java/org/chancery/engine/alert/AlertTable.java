@@ -18,9 +18,6 @@ import org.chancery.engine.casefile.Sql;
 /** {@code CH_ALERT} with its members and steps, within one transaction. */
 record AlertTable(Connection connection) {
 
-    /** The version of the schema that brought them. */
-    static final int SINCE = 5;
-
     private static final long EVER = Long.MAX_VALUE;
 
     List<Course> standing() {

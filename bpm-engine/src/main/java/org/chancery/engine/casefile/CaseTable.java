@@ -19,9 +19,6 @@ import org.chancery.engine.image.SchemaVersions;
 /** The table {@code CH_CASE}. Every write names its row by primary key, so that its row image follows from it. */
 public final class CaseTable {
 
-    /** The version of the schema from which on the texts of a case are kept for the search as they are entered. */
-    public static final int INDEXED_SINCE = 3;
-
     private static final int LONGEST_JURISDICTION = 64;
 
     private final Connection connection;
@@ -51,29 +48,21 @@ public final class CaseTable {
                 file.statutoryAt(),
                 file.idempotencyKey(),
                 file.filedContent());
-        if (VersionInForce.of(connection) >= INDEXED_SINCE) {
-            indexed(file.number());
-        }
-    }
-
-    /** Notes that no text of the case is left to be entered for the search. */
-    public void indexed(String number) {
-        Sql.change(connection, "update CH_CASE set INDEXED_ = ? where NUMBER_ = ?", 1, number);
     }
 
     public void root(String number, String rootId) {
         Sql.change(connection, "update CH_CASE set ROOT_ID_ = ? where NUMBER_ = ?", rootId, number);
     }
 
-    /** Notes for which jurisdiction a case was filed, once all nodes know that column. */
+    /** Stores the jurisdiction of a case, unless the code is empty. */
     public void jurisdiction(String number, String code) {
-        if (!code.isEmpty() && VersionInForce.of(connection) > SchemaVersions.FIRST) {
+        if (!code.isEmpty() ) {
             String kept = code.substring(0, Math.min(code.length(), LONGEST_JURISDICTION));
             Sql.change(connection, "update CH_CASE set JURISDICTION_ = ? where NUMBER_ = ?", kept, number);
         }
     }
 
-    /** Empty if its service knows of none, or it was filed before they were noted and has not been seen to yet. */
+    /** Returns the jurisdiction of a case; empty if its service has none. */
     public Optional<String> jurisdiction(String number) {
         return Sql.ask(
                         connection,

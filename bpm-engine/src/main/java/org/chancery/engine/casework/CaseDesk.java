@@ -121,13 +121,6 @@ final class CaseDesk implements Cases {
                 (file, sight) -> NamedStaff.in(trail.of(connection, file, sight), connection, file)));
     }
 
-    /** For the engine itself: what anybody can read of a case in its records. */
-    List<Step> publicTrail(String caseNumber) {
-        Sight none = new Sight(false, Set.of(), Optional.of(Set.of()));
-        return transactions.run(connection -> trail.of(
-                connection, new CaseTable(connection).byNumber(caseNumber).orElseThrow(), none));
-    }
-
     @Override
     public Receipt receipt(Actor actor, String caseNumber, long leaf) {
         Seen seen = transactions.run(connection -> seen(connection, actor, caseNumber, (file, sight) -> {

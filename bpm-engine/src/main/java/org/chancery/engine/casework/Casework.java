@@ -217,6 +217,7 @@ public final class Casework {
         CaseErasing carrying = new CaseErasing(transactions, keys, config.clock());
         LedgerRecords ledgers = new LedgerRecords(transactions, ledger.sides(), config.clock());
         Upgrades upgrades = new Upgrades(transactions, config.clock(), ledger.members(), shard::mainVersion);
+        terms.open(models.files());
         List<Runnable> rounds = new ArrayList<>(List.of(
                 upgrades,
                 () -> carrying.resume(ledger),
@@ -225,7 +226,6 @@ public final class Casework {
                 new CasesInFlight(shard, ledger, transactions, config.clock()),
                 new StateHashRecords(transactions, reached),
                 new PostRound(shard, transactions, engine.getRuntimeService(), models.files(), config.clock()),
-                terms.open(transactions, models.files()),
                 ledgers));
         config.recordKey().ifPresent(key -> rounds.add(new NodeKeyRecords(transactions, config.nodeId(), key)));
         ReadAhead readAhead = new ReadAhead();

@@ -20,9 +20,7 @@ import org.chancery.engine.casefile.PlainFailures;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.deadline.DeadlineDesk;
 import org.chancery.engine.deadline.Escalation;
-import org.chancery.engine.deadline.OlderClocks;
 import org.chancery.engine.duty.DutyDesk;
-import org.chancery.engine.duty.LateJurisdictions;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.inbox.InboxDesk;
 import org.chancery.engine.login.LoginDesk;
@@ -68,7 +66,6 @@ record WorkplaceDesks(
         List<Runnable> rounds) {
 
     Workplace open() {
-        rounds.add(new LateJurisdictions(transactions, models.files(), config.clock(), LateJurisdictions.AT_A_TIME));
         InboxDesk inboxes = inboxes();
         return new Workplace(
                         inboxes,
@@ -95,11 +92,6 @@ record WorkplaceDesks(
     }
 
     private Deadlines deadlines(InboxDesk inboxes) {
-        Map<String, List<Limits>> limits = new HashMap<>();
-        config.services().forEach(service -> limits.putAll(service.limits()));
-        config.counting()
-                .map(days -> new OlderClocks(transactions, cases::publicTrail, limits, days, config.clock()))
-                .ifPresent(rounds::add);
         rounds.add(new Escalation(transactions, config.clock()));
         return new DeadlineDesk(
                 transactions, rights, models.files(), config.counting(), inboxes::ahead, config.clock());

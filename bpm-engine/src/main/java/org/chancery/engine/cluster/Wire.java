@@ -79,10 +79,10 @@ final class Wire {
         return bytes(text);
     }
 
-    /** The term with which an errand was written; one of a node that is still to be upgraded has none, and is taken. */
+    /** Returns the latest term that the sender of a request knew. */
     static long term(byte[] errand) {
         try {
-            return JSON.readTree(errand).path("term").asLong(Long.MAX_VALUE);
+            return JSON.readTree(errand).required("term").asLong();
         } catch (IOException e) {
             throw new IllegalArgumentException("an act of another node cannot be read", e);
         }

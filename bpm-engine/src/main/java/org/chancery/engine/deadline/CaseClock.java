@@ -20,8 +20,6 @@ import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 /** The clock of one case within the running transaction, which has it to itself: rows, record and process together. */
 public final class CaseClock {
 
-    static final int SINCE_VERSION = 2;
-
     private final Connection connection;
     private final ClockTable table;
     private final ClockRecord record;
@@ -57,42 +55,9 @@ public final class CaseClock {
      */
     public boolean start(Limits limits, Counting counting) {
         Course course = Course.started(limits, now);
-        if (VersionInForce.of(connection) < SINCE_VERSION) { // nodes of the last release know dates alone
-            Dates dates = count(course, counting).dates();
-            set(dates.promised(), dates.statutory());
-            Followers.follow(process(), dates);
-            return dates.provisional();
-        }
         noteIfLate();
         record.started(course, counting);
         return keep(course, counting).provisional();
-    }
-
-    /**
-     * Gives an open case that has dates alone the clock from which just these follow. No date moves: if none of
-     * these limits gives them, since the calendar has changed, the case stays as it is.
-     *
-     * @param from when its dates were set
-     */
-    void adopt(Instant from, List<Limits> possible, Counting counting) {
-        Optional<Dates> alone = kept.filter(
-                        one -> one.course().isEmpty() && one.ended().isEmpty())
-                .map(Kept::dates);
-        if (alone.isEmpty()) {
-            return;
-        }
-        for (Limits limits : possible) {
-            Course course = Course.started(limits, from);
-            Counted counted = count(course, counting);
-            if (Arrays.stream(Limit.values())
-                    .allMatch(limit ->
-                            counted.dates().of(limit).equals(alone.get().of(limit)))) {
-                record.started(course, counting);
-                table.put(number, course, counted.dates(), true);
-                record.dates(counted.dates(), counted.calendar());
-                return;
-            }
-        }
     }
 
     /** Gives a case dates alone. */
@@ -106,7 +71,7 @@ public final class CaseClock {
 
     /** The case ends, and with it a pause. */
     public void close() {
-        if (kept.isEmpty() || VersionInForce.of(connection) < SINCE_VERSION) {
+        if (kept.isEmpty() ) {
             return;
         }
         noteIfLate();

@@ -68,16 +68,6 @@ final class ClockTable {
                 most);
     }
 
-    /** Open cases of a service that have dates and no clock, what is due first at the head. */
-    List<String> withDatesAlone(String service) {
-        return Sql.ask(
-                connection,
-                "select NUMBER_ from CH_CASE where ENDED_AT_ is null and SERVICE_ = ? and PROMISED_AT_ is not null"
-                        + " and AT_RISK_AT_ is null order by PROMISED_AT_",
-                row -> row.getString(1),
-                service);
-    }
-
     /** @param first whether the case had no clock before */
     void put(String number, Course course, Dates dates, boolean first) {
         Sql.change(

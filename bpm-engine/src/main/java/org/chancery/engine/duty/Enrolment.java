@@ -19,14 +19,8 @@ record Enrolment(OrganisationActs acts) {
     /** As a model may name a group; no task is offered to any other. */
     static final String GROUP = "[a-z][a-z0-9-]{0,63}";
 
-    private static final int SINCE = 2;
-
     void enrol(List<Actor> people) {
         acts.inTurn(connection -> {
-            // Each node asks every few seconds, and a refusal by the gate would drop all parsed models each time.
-            if (VersionInForce.of(connection) < SINCE) {
-                throw new NotPermitted("nodes.not-upgraded", Map.of("version", String.valueOf(SINCE)));
-            }
             int changed = write(connection, people);
             if (changed > 0) {
                 CaseTransitions.annotate(connection, acts.told("enrolled").with("count", changed));

@@ -1,5 +1,6 @@
 package org.chancery.engine.gate;
 
+import org.chancery.engine.image.SchemaModules;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -58,10 +59,10 @@ public record PrivatePart(
         writer.number(seed.length).bytes(seed);
         writer.number(withheld.length).bytes(withheld);
         writer.number(details.length).bytes(details);
-        byte[] packed = Compression.pack(writer.images(images).toBytes());
+        byte[] packed = Compression.pack(writer.images(images, schema).toBytes());
         return ByteBuffer.allocate(HEADER + packed.length)
                 .put(Compression.FORMAT)
-                .put(schema.fingerprint(version()))
+                .put(schema.moduleFingerprint(SchemaModules.CORE, version()))
                 .putLong(micros)
                 .put(packed)
                 .array();
@@ -78,10 +79,7 @@ public record PrivatePart(
         byte format = in.get();
         byte[] fingerprint = new byte[Schema.FINGERPRINT_LENGTH];
         in.get(fingerprint);
-        if (schema.versionOf(fingerprint).isEmpty()) {
-            throw new IllegalArgumentException(
-                    "written under schema " + HexFormat.of().formatHex(fingerprint) + ", this node has " + schema);
-        }
+        schema.requireModule(SchemaModules.CORE, fingerprint);
         ImageReader reader = new ImageReader(
                 ByteBuffer.wrap(Compression.unpack(format, Arrays.copyOfRange(plain, HEADER, plain.length))),
                 in.getLong());

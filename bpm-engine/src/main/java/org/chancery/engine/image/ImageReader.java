@@ -31,8 +31,15 @@ public final class ImageReader {
         try {
             int count = size(number());
             List<RowImage> images = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                images.add(image(schema));
+            while (images.size() < count) {
+                String module = readModule(schema);
+                int length = size(number());
+                if (length == 0 || length > count - images.size()) {
+                    throw new IllegalArgumentException("invalid length of a run of row images: " + length);
+                }
+                for (int i = 0; i < length; i++) {
+                    images.add(image(schema, module));
+                }
             }
             return images;
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
@@ -40,9 +47,18 @@ public final class ImageReader {
         }
     }
 
-    private RowImage image(Schema schema) {
+    private String readModule(Schema schema) {
+        String module = text();
+        if (module == null) {
+            return SchemaModules.CORE;
+        }
+        schema.requireModule(module, bytes(Schema.FINGERPRINT_LENGTH));
+        return module;
+    }
+
+    private RowImage image(Schema schema, String module) {
         long head = number();
-        Table table = schema.table(size(head / 3));
+        Table table = schema.table(new TableId(module, size(head / 3)));
         RowImage.Change change = RowImage.Change.values()[(int) (head % 3)];
         Object[] key = new Object[table.key().size()];
         for (int i = 0; i < key.length; i++) {

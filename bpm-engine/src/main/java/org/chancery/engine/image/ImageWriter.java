@@ -35,15 +35,34 @@ public final class ImageWriter {
         this.ids = new IdCode(baseMicros);
     }
 
-    public ImageWriter images(List<RowImage> images) {
+    /**
+     * Writes the images in order, as runs of consecutive images of one module. A run starts with the module's name and
+     * fingerprint, then its length. A core run has a null name instead, because the record's header has its fingerprint.
+     */
+    public ImageWriter images(List<RowImage> images, Schema schema) {
         number(images.size());
-        images.forEach(this::image);
+        int start = 0;
+        while (start < images.size()) {
+            String module = images.get(start).table().id().module();
+            List<RowImage> run = images.subList(start, images.size()).stream()
+                    .takeWhile(image -> image.table().id().module().equals(module))
+                    .toList();
+            if (module.equals(SchemaModules.CORE)) {
+                text(null);
+            } else {
+                int version = run.stream().mapToInt(RowImage::version).max().orElseThrow();
+                text(module).bytes(schema.moduleFingerprint(module, version));
+            }
+            number(run.size());
+            run.forEach(this::image);
+            start += run.size();
+        }
         return this;
     }
 
     private void image(RowImage image) {
         Table table = image.table();
-        number(table.id() * 3L + image.change().ordinal());
+        number(table.id().number() * 3L + image.change().ordinal());
         for (int i = 0; i < image.key().length; i++) {
             value(table.kind(table.key().get(i)), image.key()[i]);
         }

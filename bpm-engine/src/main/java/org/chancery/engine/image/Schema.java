@@ -1,5 +1,6 @@
 package org.chancery.engine.image;
 
+import java.util.stream.Collectors;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -43,14 +44,22 @@ public final class Schema {
             where table_schema = current_schema order by table_name, ordinal_position""";
 
     private final Map<String, Table> byName = new TreeMap<>();
-    private final List<Table> byId;
+    private final List<Table> tables;
     private final List<byte[]> fingerprints;
+    private final Map<String, List<Table>> byModule;
+    private final Map<String, List<byte[]>> moduleFingerprints = new TreeMap<>();
 
     private Schema(Collection<Table> tables) {
         tables.forEach(table -> byName.put(table.name(), table));
-        byId = List.copyOf(tables);
-        fingerprints = IntStream.rangeClosed(SchemaVersions.FIRST, SchemaVersions.SHIPPED.newest())
-                .mapToObj(version -> fingerprint(byId, version))
+        this.tables = List.copyOf(tables);
+        fingerprints = fingerprintsByVersion(this.tables);
+        byModule = tables.stream().collect(Collectors.groupingBy(table -> table.id().module()));
+        byModule.forEach((module, owned) -> moduleFingerprints.put(module, fingerprintsByVersion(owned)));
+    }
+
+    private static List<byte[]> fingerprintsByVersion(List<Table> tables) {
+        return IntStream.rangeClosed(SchemaVersions.FIRST, SchemaVersions.SHIPPED.newest())
+                .mapToObj(version -> fingerprint(tables, version))
                 .toList();
     }
 
@@ -83,10 +92,15 @@ public final class Schema {
         Map<String, List<String>> keys = keys(connection);
         Map<String, List<Table.Column>> columns = columns(connection, wanted);
         List<Table> tables = new ArrayList<>();
+        Map<String, Integer> counts = new TreeMap<>();
         columns.keySet().stream()
                 .sorted(Comparator.comparingInt(
                         name -> columns.get(name).getFirst().since()))
-                .forEachOrdered(name -> tables.add(table(tables.size(), name, columns.get(name), keys.get(name))));
+                .forEachOrdered(name -> {
+ String module = SchemaModules.ownerOf(name);
+ TableId id = new TableId(module, counts.merge(module, 1, Integer::sum) - 1);
+ tables.add(table(id, name, columns.get(name), keys.get(name)));
+});
         return tables;
     }
 
@@ -133,7 +147,7 @@ public final class Schema {
         return columns;
     }
 
-    private static Table table(int id, String name, List<Table.Column> columns, List<String> key) {
+    private static Table table(TableId id, String name, List<Table.Column> columns, List<String> key) {
         if (key == null) {
             throw new IllegalStateException("Table " + name + " has no primary key, so its rows cannot be recorded");
         }
@@ -146,16 +160,17 @@ public final class Schema {
         return Optional.ofNullable(byName.get(upper(name)));
     }
 
-    public Table table(int id) {
-        return byId.get(id);
+    /** @throws IndexOutOfBoundsException if there is no such table */
+    Table table(TableId id) {
+        return byModule.getOrDefault(id.module(), List.of()).get(id.number());
     }
 
     /** All gated tables, by the version that added them, then by name. */
     public List<Table> tables() {
-        return byId;
+        return tables;
     }
 
-    /** Names the numbering of tables and columns: images written under one fingerprint are read under the same. */
+    /** Returns the fingerprint of all tables and columns. Snapshots carry it. */
     public byte[] fingerprint() {
         return fingerprints.getLast().clone();
     }
@@ -163,6 +178,23 @@ public final class Schema {
     /** The same of what there is in this version. */
     public byte[] fingerprint(int version) {
         return fingerprints.get(version - SchemaVersions.FIRST).clone();
+    }
+
+    /** Returns the fingerprint of one module's tables in the given version. Records carry these. */
+    public byte[] moduleFingerprint(String module, int version) {
+        return moduleFingerprints.get(module).get(version - SchemaVersions.FIRST).clone();
+    }
+
+    /**
+     * Checks that this schema can read row images that were written under a module's fingerprint.
+     *
+     * @throws IllegalArgumentException if the module is missing, or none of its versions has that fingerprint
+     */
+    public void requireModule(String module, byte[] fingerprint) {
+        if (moduleFingerprints.getOrDefault(module, List.of()).stream().noneMatch(known -> Arrays.equals(known, fingerprint))) {
+            throw new IllegalArgumentException("written under schema " + HexFormat.of().formatHex(fingerprint)
+                    + " of module '" + module + "', which this node does not have");
+        }
     }
 
     /** The version that has this fingerprint; empty if what was written under it cannot be read here. */
@@ -177,7 +209,7 @@ public final class Schema {
 
     @Override
     public String toString() {
-        return "Schema " + HexFormat.of().formatHex(fingerprint()) + " (" + byId.size() + " tables)";
+        return "Schema " + HexFormat.of().formatHex(fingerprint()) + " (" + tables.size() + " tables)";
     }
 
     private static byte[] fingerprint(List<Table> tables, int version) {

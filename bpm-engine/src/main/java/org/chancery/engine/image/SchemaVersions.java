@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import org.chancery.engine.hash.Sha256;
 
 /**
- * The versions of the schema that this program knows (ADR 0030). The first is what the scripts of genesis make; each
- * further one is a file {@code org/chancery/engine/schema/version-N.sql}, which is never changed once it is released.
- * It may only add what no row of an earlier version can offend against:
+ * The schema versions that this release supports (ADR 0030). Each consists of the {@linkplain SchemaModules modules'}
+ * scripts with that number, which never change once released. After the first version, a script may only make additions
+ * that no existing row can violate:
  *
  * <ul>
  *   <li>{@code create table TABLE (…)}
@@ -26,7 +26,7 @@ import org.chancery.engine.hash.Sha256;
  *   <li>{@code create index NAME on TABLE (…)}; a unique one only on a table of the same version
  * </ul>
  *
- * <p>A table is ours, {@code CH_…}, or Operaton's, {@code ACT_…}.
+ * <p>A table is either Chancery's, {@code CH_…}, or Operaton's, {@code ACT_…}.
  */
 public final class SchemaVersions {
 
@@ -62,7 +62,7 @@ public final class SchemaVersions {
 
     private static List<List<String>> shipped() {
         return IntStream.iterate(FIRST + 1, version -> version + 1)
-                .mapToObj(version -> SqlScript.read("org/chancery/engine/schema/version-" + version + ".sql"))
+                .mapToObj(SchemaModules::statements)
                 .takeWhile(Optional::isPresent)
                 .map(Optional::orElseThrow)
                 .toList();

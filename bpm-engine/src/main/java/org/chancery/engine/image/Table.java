@@ -7,15 +7,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The shape of one gated table. Columns are sorted by the version that added them, then by name, so that both database
- * products and all versions number them alike.
+ * The definition of a gated table. Columns are sorted by the version that added them, then by name, so their numbers
+ * are the same on both database products and in all versions.
  *
- * @param id number within the schema
+ * @param id identifies the table in records
  * @param name in upper case
  * @param columns in that order
  * @param key indices into {@code columns} of the primary key's columns, in key order
  */
-public record Table(int id, String name, List<Column> columns, List<Integer> key) {
+public record Table(TableId id, String name, List<Column> columns, List<Integer> key) {
 
     /**
      * @param name in upper case

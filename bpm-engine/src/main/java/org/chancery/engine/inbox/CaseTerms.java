@@ -25,15 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link TermTable} in step with the public text fields of cases: in the transaction that changes one, by
- * whatever way in, and in the leader's rounds for the cases of earlier releases. For any thread.
+ * Updates the {@link TermTable} in every transaction that changes a public text field of a case. Thread-safe.
  */
 public final class CaseTerms implements HistoryEventHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(CaseTerms.class);
-
-    /** Older cases to a record, and to a round. */
-    private static final int AT_A_TIME = 250;
 
     private final InstantSource clock;
     private final Map<String, Set<String>> fields = new ConcurrentHashMap<>();
@@ -43,14 +39,9 @@ public final class CaseTerms implements HistoryEventHandler {
         this.clock = clock;
     }
 
-    /**
-     * To be called once the engine that tells it of changes is built, and before that runs a process.
-     *
-     * @return the round that enters older cases; with none left it is one look into an index
-     */
-    public Runnable open(Transactions transactions, DeployedFiles deployed) {
+    /** Must be called after the process engine is built and before it runs a process. */
+    public void open(DeployedFiles deployed) {
         files = deployed;
-        return () -> transactions.run(this::enterOlder);
     }
 
     @Override
@@ -64,7 +55,6 @@ public final class CaseTerms implements HistoryEventHandler {
                 && changesTextOfRoot(variable)
                 && fields(variable.getProcessDefinitionId()).contains(variable.getVariableName())) {
             Connection connection = Transactions.connection(Context.getCommandContext());
-            if (VersionInForce.of(connection) >= CaseTable.INDEXED_SINCE) {
                 TermTable terms = new TermTable(connection);
                 String root = variable.getExecutionId();
                 terms.put(
@@ -72,7 +62,6 @@ public final class CaseTerms implements HistoryEventHandler {
                         variable.getVariableName(),
                         text(variable),
                         terms.lock(root).orElseGet(clock::instant));
-            }
         }
     }
 
@@ -92,26 +81,6 @@ public final class CaseTerms implements HistoryEventHandler {
                 : "";
     }
 
-    private int enterOlder(Connection connection) {
-        if (VersionInForce.of(connection) < CaseTable.INDEXED_SINCE) {
-            return 0;
-        }
-        TermTable terms = new TermTable(connection);
-        CaseTable cases = new CaseTable(connection);
-        List<String> missing = terms.missing(AT_A_TIME);
-        for (String number : missing) {
-            cases.indexed(number); // first: nobody changes a text of it from then on
-            CaseFile file = cases.byNumber(number).orElseThrow();
-            Set<String> searched = fields(file.definitionId());
-            terms.texts(file.rootId()).forEach((name, text) -> {
-                if (searched.contains(name)) {
-                    terms.put(file.rootId(), name, text, file.startedAt());
-                }
-            });
-        }
-        return missing.size();
-    }
-
     /** Keys of the public text fields of all forms of a process. */
     private Set<String> fields(String definitionId) {
         try {
@@ -121,7 +90,7 @@ public final class CaseTerms implements HistoryEventHandler {
                 fields.put(definitionId, known);
             }
             return known;
-        } catch (RuntimeException e) { // which must stop no case and no round
+        } catch (RuntimeException e) { // an unreadable form must not block the case
             Layouts.throwIfOfDatabase(e);
             LOG.warn("The forms of {} cannot be read; its cases are found by their number only", definitionId, e);
             return Set.of();

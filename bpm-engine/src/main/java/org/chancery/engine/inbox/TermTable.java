@@ -69,27 +69,6 @@ final class TermTable {
                 most);
     }
 
-    /** Numbers of cases that were filed before there was this table, and are not in it yet. */
-    List<String> missing(int most) {
-        return Sql.ask(
-                connection,
-                "select NUMBER_ from CH_CASE where INDEXED_ is null fetch first ? rows only",
-                row -> row.getString(1),
-                most);
-    }
-
-    /** The text variables of a case's own process by name, also after its end. */
-    Map<String, String> texts(String rootId) {
-        return Sql.ask(
-                        connection,
-                        "select NAME_, TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ?"
-                                + " and EXECUTION_ID_ = PROC_INST_ID_ and VAR_TYPE_ = 'string' and TEXT_ is not null",
-                        row -> Map.entry(row.getString(1), row.getString(2)),
-                        rootId)
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one));
-    }
-
     private static String term(String text) {
         return Search.plain(text)
                 .codePoints()

@@ -85,10 +85,6 @@ final class Examination {
     private static List<Finding> acrossProcesses(Map<String, byte[]> resources) {
         CommandContext context = Context.getCommandContext();
         SeparationAcross across = new SeparationAcross(resources);
-        if (across.isUsed() && VersionInForce.of(Transactions.connection(context)) < SeparationAcross.SINCE) {
-            throw new EngineException.NotPermitted(
-                    "nodes.not-upgraded", Map.of("version", String.valueOf(SeparationAcross.SINCE)));
-        }
         // The query's own list() parses each model, so one that is unreadable would block even its replacement.
         ProcessDefinitionQueryImpl newest = new ProcessDefinitionQueryImpl();
         newest.latestVersion();

@@ -17,9 +17,6 @@ import org.w3c.dom.Element;
  */
 final class SeparationAcross {
 
-    /** Nodes of the releases before would run such a model, and bind nobody by it. */
-    static final int SINCE = 3;
-
     /** @param name {@code PROCESS/ID} */
     private record Reference(ModelFile file, String process, Element property, String name) {
 
@@ -61,11 +58,6 @@ final class SeparationAcross {
 
     static boolean answersFor(Element property, String name) {
         return SeparationRule.SEPARATE_FROM.equals(property.getAttribute("name")) && name.contains("/");
-    }
-
-    /** Whether the deployment itself names such a step. */
-    boolean isUsed() {
-        return references(newest.values()).anyMatch(reference -> isFresh(reference.process()));
     }
 
     Stream<Finding> findings() {

@@ -38,9 +38,6 @@ public record Herald(String caseNumber, boolean filed, InstantSource clock) impl
     public void onCommandContextClose(CommandContext context) {
         Connection connection = Transactions.connection(context);
         NoticeTable notices = new NoticeTable(connection);
-        if (!notices.isInForce()) {
-            return;
-        }
         Optional<Instant> paused = notices.hold(caseNumber);
         CaseFile file = new CaseTable(connection).byNumber(caseNumber).orElseThrow();
         if (file.isExOfficio()) {

@@ -16,9 +16,6 @@ import org.chancery.engine.gate.VersionInForce;
 /** The table {@code CH_NOTICE}. Whoever adds a notice holds the row of its case, so that two do not get one number. */
 record NoticeTable(Connection connection) {
 
-    /** The version of the schema that brought these tables. */
-    private static final int SINCE = 2;
-
     private static final String SHOWN =
             "select n.*, c.DEFINITION_ID_ from CH_NOTICE n" + " join CH_CASE c on c.NUMBER_ = n.CASE_NUMBER_ where ";
 
@@ -41,10 +38,6 @@ record NoticeTable(Connection connection) {
         boolean hasDatesOf(CaseFile file) {
             return promised.equals(file.promisedAt()) && statutory.equals(file.statutoryAt());
         }
-    }
-
-    boolean isInForce() {
-        return VersionInForce.of(connection) >= SINCE;
     }
 
     Told last(String caseNumber) {

@@ -26,9 +26,6 @@ import org.chancery.engine.model.DeployedFiles;
 /** Finds what a request reaches in one shard, keeps it as a batch, and steers that. */
 record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource clock) {
 
-    /** The release before it cannot read a batch that records deviations. */
-    private static final int RECORDS_SINCE = 3;
-
     DryRun dryRun(Connection connection, Request request) {
         if (request.act() == Act.RETRY) {
             IncidentTable incidents = new IncidentTable(connection);
@@ -85,9 +82,6 @@ record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource
         }
         requireUnblocked(connection, request);
         String service = service(connection, request);
-        if (request.act().records()) {
-            Order.requireVersion(connection, RECORDS_SINCE);
-        }
         if (request.act() == Act.CONFIRM) {
             Deviations.requireSecondPerson(connection, order, request.subject());
         }

@@ -22,7 +22,7 @@ record Incidents(ProcessEngine engine, InstantSource clock) {
                 .byId(id)
                 .filter(stuck -> stuck.incident().source() == Source.JOB)
                 .map(stuck -> engine.getManagementService().getJobExceptionStacktrace(id))
-                // in failures that the last release kept, the cause of a refusal may quote what was entered
+                // stack frames only: an exception message could quote user input
                 .map(trace -> trace.lines()
                         .filter(line -> line.startsWith("\tat "))
                         .limit(TRACE_LINES)

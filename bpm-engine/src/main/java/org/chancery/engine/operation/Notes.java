@@ -33,9 +33,6 @@ import org.chancery.ledger.PersonKeys;
  */
 record Notes(Transactions transactions, PersonKeys keys, ClearText clear, InstantSource clock) {
 
-    /** The version of the schema that has a place for what is sealed. */
-    private static final int SINCE = 3;
-
     /** Twice as many as a screen lists. */
     private static final int SEALING_CASES = 100;
 
@@ -46,10 +43,9 @@ record Notes(Transactions transactions, PersonKeys keys, ClearText clear, Instan
         List<String> persons = transactions.run(connection -> persons(connection, order, id));
         JointKey key = new JointKey(held.exist(persons) ? held.held(persons) : held.made(persons));
         order.carryOut(transactions, connection -> {
-            Order.requireVersion(connection, SINCE);
             Cause cause = cause(connection, id);
             byte[] plain = fit(connection, cause, text).getBytes(StandardCharsets.UTF_8);
-            write(connection, "", key.seal(place(id), plain), order.actor().personId(), clock.instant(), id);
+            write(connection, key.seal(place(id), plain), order.actor().personId(), clock.instant(), id);
             order.tell(
                     connection,
                     new Transition("incident-noted", clock.instant())
@@ -59,28 +55,25 @@ record Notes(Transactions transactions, PersonKeys keys, ClearText clear, Instan
     }
 
     private static void write(Connection connection, Object... values) {
-        String update = "update CH_CAUSE_NOTE set TEXT_ = ?, SEALED_ = ?, BY_ = ?, AT_ = ? where CAUSE_ = ?";
-        String insert = "insert into CH_CAUSE_NOTE (TEXT_, SEALED_, BY_, AT_, CAUSE_) values (?, ?, ?, ?, ?)";
+        String update = "update CH_CAUSE_NOTE set SEALED_ = ?, BY_ = ?, AT_ = ? where CAUSE_ = ?";
+        String insert = "insert into CH_CAUSE_NOTE (SEALED_, BY_, AT_, CAUSE_) values (?, ?, ?, ?)";
         if (Sql.change(connection, update, values) == 0) {
             Sql.change(connection, insert, values);
         }
     }
 
-    /** Empty too if one of its persons was erased. Notes of before version 3 stand in clear. */
+    /** Returns the note on a cause; empty if there is none or one of its subjects was erased. */
     Optional<Note> of(Connection connection, String cause) {
-        record Row(String clear, byte[] ciphertext, String by, Instant at) {}
+        record Row( byte[] ciphertext, String by, Instant at) {}
         return Sql.ask(
                         connection,
-                        "select TEXT_, SEALED_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?",
+                        "select SEALED_, BY_, AT_ from CH_CAUSE_NOTE where CAUSE_ = ?",
                         row -> new Row(
-                                row.getString(1),
-                                row.getBytes(2),
-                                row.getString(3),
-                                Instant.ofEpochMilli(row.getLong(4))),
+                                row.getBytes(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3))),
                         cause)
                 .stream()
                 .findFirst()
-                .flatMap(row -> (row.ciphertext() == null ? Optional.of(row.clear()) : open(cause, row.ciphertext()))
+                .flatMap(row -> open(cause, row.ciphertext())
                         .map(text -> new Note(text, row.by(), row.at())));
     }
 

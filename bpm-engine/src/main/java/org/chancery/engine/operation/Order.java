@@ -26,9 +26,6 @@ record Order(Actor actor, Role role, Ground ground, Optional<String> batch, Opti
     /** The enactment whose {@link TransitionalRule} an order carries out, and the ids of its two persons. */
     record Mandate(String enactment, String proposer, String approver) {}
 
-    /** Nodes and witnesses of the release before it know none of these transitions. */
-    private static final int SINCE = 2;
-
     static Order of(Actor actor, Ground ground) {
         return new Order(actor, role(actor), ground, Optional.empty(), Optional.empty());
     }
@@ -61,17 +58,9 @@ record Order(Actor actor, Role role, Ground ground, Optional<String> batch, Opti
         Acting.as(
                 actor,
                 () -> transactions.runInTurn(connection -> {
-                    requireVersion(connection, SINCE);
                     act.accept(connection);
                     return this;
                 }));
-    }
-
-    /** @throws NotPermitted while this version of the schema is not in force */
-    static void requireVersion(Connection connection, int version) {
-        if (VersionInForce.of(connection) < version) {
-            throw new NotPermitted("nodes.not-upgraded", Map.of("version", String.valueOf(version)));
-        }
     }
 
     /** Adds the act to the running transaction's record. */

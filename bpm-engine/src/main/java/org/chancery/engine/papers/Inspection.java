@@ -27,7 +27,7 @@ record Inspection(Tasks tasks, DeployedFiles files) {
             return said;
         }
         if (task.service().equals(Ratings.FOLLOW_UP)) {
-            return true; // it has no application, and the model of the last release says nothing
+            return true; // a follow-up has no application form to compare with
         }
         List<String> personal = fields(application, files.process(application).startForm()).stream()
                 .filter(FormField::takesPersonal)

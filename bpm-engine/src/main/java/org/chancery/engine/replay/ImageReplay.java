@@ -1,5 +1,6 @@
 package org.chancery.engine.replay;
 
+import org.chancery.engine.image.TableId;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -19,7 +20,7 @@ final class ImageReplay implements AutoCloseable {
 
     private static final int MAX_PREPARED = 512;
 
-    private record Form(int table, RowImage.Change change, List<Integer> columns) {}
+    private record Form(TableId table, RowImage.Change change, List<Integer> columns) {}
 
     private final Connection connection;
     private final Map<Form, PreparedStatement> prepared = new HashMap<>();

@@ -16,9 +16,6 @@ record PublicPart(String kind) {
         try {
             JsonNode root = JSON.readTree(leaf.publicPart());
             int version = root == null ? 0 : root.path("v").asInt();
-            if (version > 0 && version < Records.VERSION) {
-                throw Divergence.olderFormat(leaf.index());
-            }
             if (version > Records.VERSION) {
                 throw Divergence.newerFormat(leaf.index());
             }

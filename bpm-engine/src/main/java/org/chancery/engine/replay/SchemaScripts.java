@@ -1,5 +1,6 @@
 package org.chancery.engine.replay;
 
+import org.chancery.engine.image.SchemaModules;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -33,7 +34,6 @@ public final class SchemaScripts {
             "engine", "history", "identity", "case.engine", "case.history", "decision.engine", "decision.history");
 
     private static final String OPERATON = "org/operaton/bpm/engine/db/create/";
-    private static final String OWN = "org/chancery/engine/schema/10-cases.sql";
 
     /** By the statements that make our tables. */
     private static final Map<List<String>, byte[]> FINGERPRINTS = new ConcurrentHashMap<>();
@@ -50,7 +50,7 @@ public final class SchemaScripts {
 
     /** @param moreTables statements that create further gated tables, the same for every database product */
     SchemaScripts(List<String> moreTables) {
-        List<String> statements = new ArrayList<>(script(OWN));
+        List<String> statements = new ArrayList<>(SchemaModules.statements(SchemaVersions.FIRST).orElseThrow());
         statements.addAll(RegisterTables.DDL);
         statements.addAll(CaseNames.DDL);
         statements.addAll(moreTables);

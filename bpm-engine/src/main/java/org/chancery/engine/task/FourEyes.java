@@ -83,16 +83,13 @@ final class FourEyes {
                 throw new NotPermitted("task.four-eyes-course", Map.of());
             }
             // also if nothing is kept apart yet: the version to which the case is migrated may do so
-            if (VersionInForce.of(DutySession.connection()) > SchemaVersions.FIRST) {
-                note(name, new Hand(new Step(process, COURSE), person));
-            }
+            note(name, new Hand(new Step(process, COURSE), person));
         });
     }
 
     /** A process that the case calls may get a new version before it begins, and that may name any step. */
     private boolean mayBindLater() {
-        return StepsApart.spansProcesses(execution)
-                && VersionInForce.of(DutySession.connection()) > SchemaVersions.FIRST;
+        return StepsApart.spansProcesses(execution);
     }
 
     private void note(String name, Hand hand) {

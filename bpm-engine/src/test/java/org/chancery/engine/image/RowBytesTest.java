@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class RowBytesTest {
 
-    private static final Table TABLE = new Table(
-            0,
+    private static final Table TABLE = new Table(new TableId(SchemaModules.CORE, 0),
             "CH_ANY",
             List.of(
                     column("A", ColumnKind.TEXT),

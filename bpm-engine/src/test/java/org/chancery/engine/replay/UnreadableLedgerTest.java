@@ -3,6 +3,7 @@ package org.chancery.engine.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.chancery.engine.image.SchemaModules;
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -103,7 +104,7 @@ class UnreadableLedgerTest {
         try (HikariDataSource database = TestNode.emptyDatabase();
                 Connection connection = database.getConnection()) {
             new SchemaScripts().create(connection);
-            return Schema.load(connection).fingerprint();
+            return Schema.load(connection).moduleFingerprint(SchemaModules.CORE, 1);
         }
     }
 
@@ -127,25 +128,13 @@ class UnreadableLedgerTest {
         assertThatThrownBy(() -> replay(ledger(index -> leaf(index, RECORD, anotherFormat), true)))
                 .isInstanceOf(Divergence.class)
                 .hasMessageContaining("format 9");
-        for (String open : new String[] {"", "[]", "no record", "{\"v\":3}"}) {
+        for (String open : new String[] {"", "[]", "no record", "{\"kind\":\"genesis\",\"v\":1}", "{\"v\":3}"}) {
             byte[] bytes = open.getBytes(StandardCharsets.UTF_8);
             assertThatThrownBy(() -> replay(ledger(index -> leaf(index, bytes, new byte[0]), true)))
                     .as(open)
                     .isInstanceOf(Divergence.class)
                     .hasMessageContaining("another voter");
         }
-    }
-
-    @Test
-    void aLedgerOfAnOlderFormatIsNotCalledDamaged() {
-        byte[] first = "{\"kind\":\"genesis\",\"transitions\":[],\"v\":1}".getBytes(StandardCharsets.UTF_8);
-        assertThatThrownBy(() -> replay(ledger(index -> leaf(index, first, new byte[0]), true)))
-                .isInstanceOfSatisfying(
-                        Divergence.class, stopped -> assertThat(stopped.leaf()).isZero())
-                .hasMessageContaining("pre-release format")
-                .hasMessageContaining("nothing is damaged")
-                .hasMessageContaining("fresh data folder")
-                .hasMessageNotContaining("voter");
     }
 
     @Test

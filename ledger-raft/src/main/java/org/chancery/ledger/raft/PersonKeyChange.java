@@ -88,7 +88,6 @@ sealed interface PersonKeyChange {
             }
             return switch (kind) {
                 case 'k' -> new Create(keys(in, in.readUnsignedShort()));
-                case 'c' -> new Create(keys(in, 1)); // as written before keys were made together
                 case 'e' -> new Erase(in.readUTF());
                 case 'r' -> new Roll();
                 default -> throw new IllegalArgumentException("unknown change of person keys '" + kind + "'");

@@ -64,14 +64,6 @@ final class PersonKeyMachine extends DurableMachine {
 
     private static PersonKeyTable read(Path file) {
         Optional<byte[]> bytes = VoterFolder.read(file);
-        if (bytes.filter(PersonKeyTable::isOlder).isPresent()) {
-            throw new LedgerException.Unavailable(
-                    "The table of person keys in " + file
-                            + " was written by a version before the first release. Nothing"
-                            + " is damaged and nothing was changed: use the version that wrote it, or a fresh data"
-                            + " folder; move nothing away, all voters' tables are so",
-                    null);
-        }
         try {
             return bytes.map(PersonKeyTable::decode).orElseGet(PersonKeyTable::new);
         } catch (IllegalArgumentException e) {

@@ -33,11 +33,6 @@ final class PersonKeyTable {
     private final Map<String, byte[]> keys = new TreeMap<>();
     private TermIndex applied = TermIndex.valueOf(0, RaftLog.INVALID_LOG_INDEX);
 
-    /** Whether a version before the first release wrote these bytes. */
-    static boolean isOlder(byte[] bytes) {
-        return bytes.length > 0 && bytes[0] == 1;
-    }
-
     /** @throws IllegalArgumentException if these are not the bytes of a table of this version, or not all as written */
     static PersonKeyTable decode(byte[] bytes) {
         int end = bytes.length - DIGEST_BYTES;

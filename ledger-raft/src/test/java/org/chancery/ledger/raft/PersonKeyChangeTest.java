@@ -43,16 +43,4 @@ class PersonKeyChangeTest {
         assertThatThrownBy(() -> PersonKeyChange.decode(ByteString.copyFrom(new byte[] {1, 'x'})))
                 .hasMessageContaining("unknown change of person keys 'x'");
     }
-
-    @Test
-    void aChangeAsItWasWrittenForOnePersonIsRead() throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        DataOutputStream out = new DataOutputStream(bytes);
-        out.write(new byte[] {1, 'c'});
-        out.writeUTF("a");
-        out.writeByte(32);
-        out.write(SECOND);
-        table.apply(PersonKeyChange.decode(ByteString.copyFrom(bytes.toByteArray())), TermIndex.valueOf(1, 1));
-        assertThat(table.find("a")).contains(SECOND);
-    }
 }

@@ -112,8 +112,7 @@ class PersonKeyTableTest {
                 .hasMessageContaining("destroy");
         Files.write(folder.personKeys(), new byte[] {1, 0, 0});
         assertThatThrownBy(() -> PersonKeyMachine.applied(folder))
-                .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("move nothing away");
+                .isInstanceOf(LedgerException.DamagedStore.class);
     }
 
     /** Ratis closes a group for ever whose snapshot fails in any way but this. */

@@ -39,7 +39,6 @@ public final class CityServices {
                 ShippedFiles.models(key, forms, decisions),
                 Map.of(),
                 Optional.of(new LegalCounting(clock)),
-                Map.of(),
                 ShippedFiles.scenarios(key, scenarios));
     }
 }

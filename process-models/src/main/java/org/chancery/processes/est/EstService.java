@@ -65,7 +65,6 @@ public final class EstService {
                 resources(),
                 works,
                 Optional.of(new LegalCounting(clock)),
-                Map.of(KEY, List.of(StartClock.LIMITS, DeliverResults.REMEDY)),
                 ShippedFiles.scenariosWithUsual(KEY, SCENARIOS));
     }
 

@@ -40,7 +40,6 @@ public final class EvlService {
                 ShippedFiles.models(KEY, FORMS, "screening"),
                 works,
                 Optional.empty(),
-                Map.of(),
                 ShippedFiles.scenariosWithUsual(KEY, SCENARIOS));
     }
 

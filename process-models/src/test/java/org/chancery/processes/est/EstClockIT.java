@@ -28,7 +28,6 @@ class EstClockIT extends OnAClockedOffice {
         nobodyElseActsOnTheClockAndNobodyWithoutAGround();
         ofTwoWhoPauseAtOnceOneDoes();
         tasksThatOpenWhileSomebodyPausesGetTheNewDate();
-        aCaseFromBeforeThereWereClocksGetsOneAndKeepsItsDates();
     }
 
     private void tasksAndTimersMoveWithTheClock() {
@@ -101,25 +100,6 @@ class EstClockIT extends OnAClockedOffice {
             assertThat(task(of("p-tax", "tax", Role.CLERK), number).due())
                     .contains(standing(number).promised());
         }
-    }
-
-    private void aCaseFromBeforeThereWereClocksGetsOneAndKeepsItsDates() throws InterruptedException {
-        asAtFirst = true;
-        String late = file("03-20 09:00");
-        String number = file("03-23 09:00");
-        asAtFirst = false;
-        clock.move(at("03-24 09:00"));
-        assertThat(standing(number).state()).isEqualTo(State.ON_TIME);
-        refused("clock.none", () -> deadlines().pause(LI, number, Ground.INSPECTION));
-
-        engine.close();
-        start("first");
-        until(() -> standing(number).limits().isPresent()
-                && standing(late).escalated().containsKey(Limit.PROMISED));
-        assertThat(standing(number).state()).isEqualTo(State.AT_RISK);
-        dated(number, "03-24 18:00", "03-26 18:00");
-        PATIENT.act(() -> deadlines().pause(LI, number, Ground.INSPECTION)); // until Tuesday 31 March at most
-        dated(number, "04-01 18:00", "04-03 18:00");
     }
 
     /** The code of each one's refusal; empty if it was done. */

@@ -56,9 +56,6 @@ abstract class OnAClockedOffice {
     static MovableClock clock;
     static EngineNode engine;
 
-    /** Whether P01 gives dates alone, as it did before there were clocks. */
-    static volatile boolean asAtFirst;
-
     private static Path data;
     private static InMemoryLedger ledger;
     private static KeysInMemory keys;
@@ -80,28 +77,12 @@ abstract class OnAClockedOffice {
                                 node,
                                 TrialDatabase.in(data.resolve(node)),
                                 clock,
-                                List.of(bundle(legal)),
+                                List.of(EstService.bundle(legal)),
                                 EstChecks.all(clock, legal),
                                 false)
                         .withTimers(TestTimers.FAST),
                 ledger,
                 keys);
-    }
-
-    private static ServiceBundle bundle(LegalClock legal) {
-        ServiceBundle est = EstService.bundle(legal);
-        Work datesAlone = context -> {
-            Instant promised = legal.workingDays(context.now(), 1).at();
-            Instant statutory = legal.workingDays(context.now(), 3).at();
-            context.set("closed", false);
-            context.set(Limits.PROMISED_DUE, promised);
-            context.set(Limits.STATUTORY_DUE, statutory);
-            context.deadlines(promised, statutory);
-            context.status(Cases.Status.OPEN);
-        };
-        Map<String, Work> works = new HashMap<>(est.works());
-        works.compute("estStartClock", (name, now) -> context -> (asAtFirst ? datesAlone : now).run(context));
-        return new ServiceBundle(est.name(), est.resources(), works, est.counting(), est.limits());
     }
 
     @AfterAll

@@ -11,15 +11,14 @@ import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.LedgerException;
 
 /**
- * Who is signed in, as the browser carries it from node to node: sealed for the group, so that every node can read it and
- * nobody else can read or make it.
+ * A sign-in that the browser presents to any node. It is encrypted with the group key, so only nodes can read or create
+ * it.
  *
- * @param login names this log-in, through whatever nodes it goes
- * @param account digest of what the log-in rested on, see {@link LoginTickets}, and after a space the id of its passkey:
- *     a release that would not look whether that was removed takes no such ticket
- * @param active when the person last did something, to the minute
- * @param began when they signed in
- * @param guest their whole account if they are one of the {@link Guests}, else empty
+ * @param login identifies the sign-in on all nodes
+ * @param account the digest of the credentials (see {@link LoginTickets}), then a space and the passkey's id if any
+ * @param active the time of the user's last action, to the minute
+ * @param began the time of signing in
+ * @param guest the whole account if it is one of the {@link Guests}, otherwise empty
  */
 record LoginTicket(UUID login, String username, String account, Instant active, Instant began, Way way, String guest) {
 
@@ -65,15 +64,13 @@ record LoginTicket(UUID login, String username, String account, Instant active, 
         try {
             String text = new String(cipher.open(PLACE, Base64.getUrlDecoder().decode(sealed)), StandardCharsets.UTF_8);
             String[] parts = text.split("\n", 7);
-            boolean whole = parts.length == 7; // those of the last release end with the name
             return Optional.of(new LoginTicket(
                     UUID.fromString(parts[0]),
                     parts[3],
                     parts[2],
                     Instant.ofEpochMilli(Long.parseLong(parts[1])),
-                    Instant.ofEpochMilli(Long.parseLong(parts[whole ? 4 : 1])),
-                    whole ? Way.valueOf(parts[5]) : Way.PASSWORD,
-                    whole ? parts[6] : ""));
+                    Instant.ofEpochMilli(Long.parseLong(parts[4])),
+                    Way.valueOf(parts[5]), parts[6]));
         } catch (IllegalArgumentException | LedgerException.Unreadable forged) {
             return Optional.empty();
         }

@@ -42,10 +42,6 @@ public final class OpenLogins {
      */
     record Open(UUID login, String person, Way way, String network, Instant began, Instant active, String passkey) {
 
-        Open {
-            passkey = Objects.toString(passkey, ""); // a node of the last release tells of none
-        }
-
         static Open of(LoginTicket ticket, String person, String network) {
             String passkey = ticket.passkey().orElse("");
             return new Open(ticket.login(), person, ticket.way(), network, ticket.began(), ticket.active(), passkey);

@@ -122,7 +122,7 @@ public final class PasswordCheck implements AuthenticationProvider {
         return account.filter(found -> right && mayEnter(found, password));
     }
 
-    /** Files written before accounts were marked hold demo accounts too: hence the password as well. */
+    /** Outside the demo, rejects demo accounts and any account that uses the published demo password. */
     private boolean mayEnter(Account account, String password) {
         return demo || !(account.demo() || password.equals(DemoAccounts.PASSWORD));
     }

@@ -85,7 +85,7 @@ class GuestsTest {
         Accounts accounts = new Accounts(folder);
         accounts.put(List.of(linked("liu", "", false)));
         assertThat(Files.readString(folder.resolve("accounts.json")))
-                .as("the last release reads it")
+                .as("an unlinked account has no provider subject")
                 .doesNotContain("providerSubject");
         Identities identities = new Identities(guests, accounts, false);
         assertThat(identities.holds(earlier)).isTrue();

@@ -1,6 +1,6 @@
--- The analyst's workbench. Times are milliseconds since 1970 in UTC.
+-- Model drafts and releases. Runs on H2 and PostgreSQL. Times are epoch milliseconds.
 
--- Working copies of services. BASE_ is the version that one began with, null for a new service.
+-- Working copies of services. BASE_ is the version that the draft started from, or null for a new service.
 create table CH_MODEL_DRAFT (
     ID_ varchar(32) not null,
     SERVICE_ varchar(255) not null,
@@ -23,7 +23,7 @@ create table CH_MODEL_REVISION (
     primary key (DRAFT_, NUMBER_)
 );
 
--- The files that a revision changed. HASH_ is null for one that it removed.
+-- The files that a revision changed. HASH_ is null for a removed file.
 create table CH_MODEL_CHANGE (
     DRAFT_ varchar(32) not null,
     NUMBER_ integer not null,
@@ -32,7 +32,7 @@ create table CH_MODEL_CHANGE (
     primary key (DRAFT_, NUMBER_, FILE_)
 );
 
--- Each content once, by its hash: UTF-8, deflated.
+-- File contents by hash: UTF-8, deflated.
 create table CH_MODEL_TEXT (
     HASH_ varchar(43) not null,
     DEFLATED_ bytea not null,
@@ -53,7 +53,7 @@ create table CH_MODEL_COMMENT (
     primary key (DRAFT_, ID_)
 );
 
--- Proposals to put a draft's revision in force. TERMS_ and EVIDENCE_ are JSON; the two times are set with the approval.
+-- Release proposals. TERMS_ and EVIDENCE_ are JSON. Both times are set on approval.
 create table CH_ENACTMENT (
     ID_ varchar(32) not null,
     PLACE_ bigint not null,
@@ -81,16 +81,7 @@ create table CH_ENACTMENT_STEP (
     primary key (ENACTMENT_, STATE_)
 );
 
--- The batches that an enactment's transitional rule has ordered, with its two persons.
-create table CH_BATCH_MANDATE (
-    BATCH_ varchar(64) not null,
-    ENACTMENT_ varchar(32) not null,
-    PROPOSER_ varchar(255) not null,
-    APPROVER_ varchar(255) not null,
-    primary key (BATCH_)
-);
-
--- BY_ is empty where nobody can be named.
+-- BY_ is empty if the user is unknown.
 create table CH_REFUSED_DEPLOYMENT (
     RECORD_ varchar(32) not null,
     BY_ varchar(255) not null,

@@ -1,6 +1,6 @@
--- The city's control room. Times are milliseconds since 1970 in UTC.
+-- Alerts, devices and households. Runs on H2 and PostgreSQL. Times are epoch milliseconds.
 
--- Each time that a step of a case has read the twin. JOB_ is that step's external task.
+-- One row for each read of the twin by a case. JOB_ is the external task that read it.
 create table CH_TWIN_ACCESS (
     JOB_ varchar(64) not null,
     CASE_ varchar(64) not null,
@@ -11,7 +11,7 @@ create table CH_TWIN_ACCESS (
     primary key (JOB_)
 );
 
--- An alert as it was raised. What it is now, or was at any moment, follows from its steps.
+-- An alert as it was raised. Its state at any later time is derived from its steps.
 create table CH_ALERT (
     ID_ varchar(64) not null,
     RULE_ varchar(64) not null,
@@ -37,7 +37,7 @@ create table CH_ALERT_MEMBER (
     primary key (ALERT_, PLACE_)
 );
 
--- DETAIL_ is the assignee, the end of a silence or the number of the case.
+-- DETAIL_ is the assignee, the end of a silence or the case number.
 create table CH_ALERT_STEP (
     ALERT_ varchar(64) not null,
     PLACE_ bigint not null,
@@ -48,8 +48,9 @@ create table CH_ALERT_STEP (
     DETAIL_ varchar(255) not null,
     primary key (ALERT_, PLACE_)
 );
--- Devices and gateways. ISSUE_ is the hash of the ticket under which the key was issued, empty once it is revoked; the
--- key is derived from it and a secret that no table holds. CHANGE_ numbers the records that changed this table.
+
+-- Devices and gateways. ISSUE_ is the hash of the ticket under which the key was issued, or empty after revocation.
+-- The key is derived from it and a secret that no table holds. CHANGE_ numbers the records that changed this table.
 create table CH_DEVICE (
     ID_ varchar(255) not null,
     GATEWAY_ varchar(255) not null,
@@ -61,3 +62,32 @@ create table CH_DEVICE (
     primary key (ID_)
 );
 create index CH_DEVICE_CHANGE on CH_DEVICE (CHANGE_);
+
+-- A device's households, except the first, which has no row. Append-only.
+create table CH_TENANCY (
+    DEVICE_ varchar(255) not null,
+    NUMBER_ bigint not null,
+    SINCE_ bigint not null,
+    primary key (DEVICE_, NUMBER_)
+);
+
+-- Like CH_ERASURE. SALT_ salts the pseudonyms of the persons and the key in its records.
+-- RECORD_ is the latest record that reports the erasure as done.
+create table CH_TENANCY_ERASURE (
+    ID_ varchar(64) not null,
+    DEVICE_ varchar(255) not null,
+    NUMBER_ bigint not null,
+    GROUND_ varchar(64) not null,
+    STATE_ varchar(16) not null,
+    REQUESTED_BY_ varchar(255) not null,
+    REQUESTED_AT_ bigint not null,
+    DECIDED_BY_ varchar(255) not null,
+    DECIDED_AT_ bigint,
+    ERASED_AT_ bigint,
+    PURGED_ varchar(1000) not null,
+    PENDING_ varchar(1000) not null,
+    SALT_ bytea not null,
+    RECORD_ varchar(64) not null,
+    primary key (ID_)
+);
+create index CH_TENANCY_ERASURE_DEVICE on CH_TENANCY_ERASURE (DEVICE_);

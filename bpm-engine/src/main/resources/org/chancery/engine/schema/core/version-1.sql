@@ -1,6 +1,71 @@
--- The workplace. Times are milliseconds since 1970 in UTC.
+-- Cases and the back office. Runs on H2 and PostgreSQL. Times are epoch milliseconds.
 
--- Inboxes
+create table CH_CASE (
+    NUMBER_ varchar(64) not null,
+    ROOT_ID_ varchar(64) not null,
+    SERVICE_ varchar(255) not null,
+    DEFINITION_ID_ varchar(64) not null,
+    TITLE_ varchar(4000) not null,
+    APPLICANT_ varchar(64) not null,
+    ORG_ varchar(64) not null,
+    STATUS_ varchar(32) not null,
+    STARTED_AT_ bigint not null,
+    ENDED_AT_ bigint,
+    PROMISED_AT_ bigint,
+    STATUTORY_AT_ bigint,
+    IDEMPOTENCY_KEY_ varchar(64) not null,
+    FILED_CONTENT_ varchar(64) not null,
+    AT_RISK_AT_ bigint,
+    PAUSED_AT_ bigint,
+    CLOSED_LATE_AT_ bigint,
+    JURISDICTION_ varchar(64),
+    primary key (NUMBER_)
+);
+create unique index CH_CASE_IDEMPOTENCY on CH_CASE (IDEMPOTENCY_KEY_);
+create index CH_CASE_ROOT on CH_CASE (ROOT_ID_);
+create index CH_CASE_APPLICANT on CH_CASE (APPLICANT_);
+create index CH_CASE_WATCHED on CH_CASE (ENDED_AT_, PROMISED_AT_);
+create index CH_CASE_CLOSED_LATE on CH_CASE (CLOSED_LATE_AT_);
+create index CH_CASE_DURATIONS on CH_CASE (ENDED_AT_, SERVICE_, STARTED_AT_, PROMISED_AT_, ROOT_ID_);
+
+-- Encrypted personal fields.
+create table CH_FIELD (
+    CASE_NUMBER_ varchar(64) not null,
+    FIELD_ varchar(64) not null,
+    PERSON_ID_ varchar(64) not null,
+    CIPHERTEXT_ bytea not null,
+    COMMITMENT_ varchar(64) not null,
+    primary key (CASE_NUMBER_, FIELD_)
+);
+
+-- Erasure requests and their progress.
+create table CH_ERASURE (
+    ID_ varchar(64) not null,
+    CASE_NUMBER_ varchar(64) not null,
+    PERSON_ID_ varchar(64) not null,
+    GROUND_ varchar(32) not null,
+    DESPITE_ varchar(255) not null,
+    STATE_ varchar(16) not null,
+    REQUESTED_BY_ varchar(64) not null,
+    REQUESTED_AT_ bigint not null,
+    DECIDED_BY_ varchar(64) not null,
+    DECIDED_AT_ bigint,
+    ERASED_AT_ bigint,
+    PURGED_ varchar(1000) not null,
+    PENDING_ varchar(1000) not null,
+    primary key (ID_)
+);
+create index CH_ERASURE_CASE on CH_ERASURE (CASE_NUMBER_);
+create index CH_ERASURE_PERSON on CH_ERASURE (PERSON_ID_);
+
+-- The subject keys that each erasure destroys.
+create table CH_ERASURE_KEY (
+    ERASURE_ID_ varchar(64) not null,
+    PERSON_ID_ varchar(64) not null,
+    primary key (ERASURE_ID_, PERSON_ID_)
+);
+
+-- Saved inbox filters.
 create table CH_FILTER (
     ID_ varchar(64) not null,
     OWNER_ varchar(64) not null,
@@ -17,8 +82,7 @@ create table CH_INBOX_OPTION (
     primary key (PERSON_ID_, OPTION_)
 );
 
-
--- Papers
+-- Unsubmitted task forms.
 create table CH_DRAFT (
     TASK_ID_ varchar(64) not null,
     PERSON_ID_ varchar(64) not null,
@@ -26,6 +90,7 @@ create table CH_DRAFT (
     SAVED_AT_ bigint not null,
     primary key (TASK_ID_, PERSON_ID_)
 );
+
 create table CH_DOCUMENT (
     CASE_NUMBER_ varchar(64) not null,
     ID_ varchar(64) not null,
@@ -41,7 +106,8 @@ create table CH_DOCUMENT (
     WITHDRAWN_AT_ bigint,
     primary key (CASE_NUMBER_, ID_)
 );
--- Which record of the ledger holds which part of a document. The content is in no table.
+
+-- The ledger record that holds each part of a document. No table holds the content itself.
 create table CH_CONTENT (
     CASE_NUMBER_ varchar(64) not null,
     ADDRESS_ varchar(64) not null,
@@ -49,6 +115,7 @@ create table CH_CONTENT (
     RECORD_ varchar(64) not null,
     primary key (CASE_NUMBER_, ADDRESS_, PART_)
 );
+
 create table CH_COMMENT (
     CASE_NUMBER_ varchar(64) not null,
     ID_ varchar(64) not null,
@@ -59,6 +126,7 @@ create table CH_COMMENT (
     WITHDRAWN_AT_ bigint,
     primary key (CASE_NUMBER_, ID_)
 );
+
 create table CH_MENTION (
     CASE_NUMBER_ varchar(64) not null,
     COMMENT_ID_ varchar(64) not null,
@@ -68,6 +136,7 @@ create table CH_MENTION (
     primary key (CASE_NUMBER_, COMMENT_ID_, PERSON_ID_)
 );
 create index CH_MENTION_PERSON on CH_MENTION (PERSON_ID_, UNREAD_, AT_);
+
 create table CH_INTERNAL_STATUS (
     CASE_NUMBER_ varchar(64) not null,
     ORG_ varchar(64) not null,
@@ -75,13 +144,7 @@ create table CH_INTERNAL_STATUS (
     primary key (CASE_NUMBER_, ORG_)
 );
 
-
--- Deadlines
-alter table CH_CASE add column AT_RISK_AT_ bigint;
-alter table CH_CASE add column PAUSED_AT_ bigint;
-alter table CH_CASE add column CLOSED_LATE_AT_ bigint;
-create index CH_CASE_WATCHED on CH_CASE (ENDED_AT_, PROMISED_AT_);
-create index CH_CASE_CLOSED_LATE on CH_CASE (CLOSED_LATE_AT_);
+-- The legal clock of each case.
 create table CH_CLOCK (
     CASE_NUMBER_ varchar(64) not null,
     FROM_ bigint not null,
@@ -95,10 +158,6 @@ create table CH_CLOCK (
     primary key (CASE_NUMBER_)
 );
 create index CH_CLOCK_NEXT on CH_CLOCK (NEXT_AT_);
-
-
--- Duties
-alter table CH_CASE add column JURISDICTION_ varchar(64);
 
 create table CH_DEPARTMENT (
     CODE_ varchar(64) not null,
@@ -139,7 +198,7 @@ create table CH_SUBSTITUTION (
 );
 create index CH_SUBSTITUTION_DEPUTY on CH_SUBSTITUTION (DEPUTY_, UNTIL_AT_);
 
--- Who had a hand in the steps that a model keeps apart.
+-- Who took part in the steps that are subject to separation of duties.
 create table CH_HAND (
     CASE_ varchar(64) not null,
     PROCESS_ varchar(255) not null,
@@ -156,20 +215,21 @@ create table CH_DEFECTS_NOTICE (
     primary key (CASE_, ROUND_)
 );
 
-
--- Operations
+-- An operator's encrypted note on a cause of incidents.
 create table CH_CAUSE_NOTE (
     CAUSE_ varchar(64) not null,
-    TEXT_ varchar(1000) not null,
     BY_ varchar(64) not null,
     AT_ bigint not null,
+    SEALED_ bytea not null,
     primary key (CAUSE_)
 );
+
 create table CH_SERVICE_STOP (
     SERVICE_ varchar(255) not null,
     AT_ bigint not null,
     primary key (SERVICE_)
 );
+
 create table CH_BATCH (
     ID_ varchar(64) not null,
     ACT_ varchar(16) not null,
@@ -190,6 +250,7 @@ create table CH_BATCH (
     primary key (ID_)
 );
 create index CH_BATCH_STATE on CH_BATCH (STATE_);
+
 create table CH_BATCH_ITEM (
     BATCH_ varchar(64) not null,
     PLACE_ integer not null,
@@ -202,93 +263,58 @@ create table CH_BATCH_ITEM (
 );
 create index CH_BATCH_ITEM_STATE on CH_BATCH_ITEM (BATCH_, STATE_, PLACE_);
 
-
--- Statistics
-create index CH_STEP_DURATIONS on ACT_HI_ACTINST (PROC_DEF_ID_, ACT_ID_, END_TIME_, ACT_INST_STATE_, DURATION_);
-create index CH_CASE_DURATIONS on CH_CASE (ENDED_AT_, SERVICE_, STARTED_AT_, PROMISED_AT_, ROOT_ID_);
-create index CH_CASE_OFFERS on ACT_HI_IDENTITYLINK (ROOT_PROC_INST_ID_, TYPE_, GROUP_ID_);
-
-
--- Notices and ratings
--- Status, dates and pause are the case's when it was told; WATCH_AT_ is the office's date, of its newest notice only.
-create table CH_NOTICE (
-    CASE_NUMBER_ varchar(64) not null,
-    NUMBER_ integer not null,
-    APPLICANT_ varchar(255) not null,
-    KIND_ varchar(32) not null,
-    STATUS_ varchar(32) not null,
-    AT_ bigint not null,
-    PROMISED_AT_ bigint,
-    STATUTORY_AT_ bigint,
-    PAUSED_AT_ bigint,
-    DUE_AT_ bigint,
-    WATCH_AT_ bigint,
-    READ_AT_ bigint,
-    primary key (CASE_NUMBER_, NUMBER_)
-);
-create index CH_NOTICE_APPLICANT on CH_NOTICE (APPLICANT_);
-create index CH_NOTICE_WATCH on CH_NOTICE (WATCH_AT_);
-create table CH_NOTICE_OUTBOX (
-    CASE_NUMBER_ varchar(64) not null,
-    NUMBER_ integer not null,
-    CHANNEL_ varchar(32) not null,
-    STATE_ varchar(32) not null,
-    ATTEMPTS_ integer not null,
-    CLAIM_ varchar(36) not null,
-    NEXT_AT_ bigint,
-    primary key (CASE_NUMBER_, NUMBER_, CHANNEL_)
-);
-create index CH_NOTICE_OUTBOX_NEXT on CH_NOTICE_OUTBOX (NEXT_AT_);
-create table CH_CONTACT (
-    APPLICANT_ varchar(255) not null,
-    CHANNEL_ varchar(32) not null,
-    LANGUAGE_ varchar(16) not null,
-    CASE_NUMBER_ varchar(64) not null,
-    primary key (APPLICANT_, CHANNEL_)
-);
-create table CH_RATING (
-    CASE_NUMBER_ varchar(64) not null,
-    SERVICE_ varchar(255) not null,
-    GRADE_ varchar(32) not null,
-    AT_ bigint not null,
-    FOLLOW_UP_ varchar(64) not null,
-    EXCLUDED_ varchar(32) not null,
-    primary key (CASE_NUMBER_)
-);
-create index CH_RATING_FOLLOW_UP on CH_RATING (FOLLOW_UP_);
-
-
--- Log-ins
 create table CH_LOGIN (
-  ID_ varchar(64) not null,
-  AT_ bigint not null,
-  NODE_ varchar(255) not null,
-  WAY_ varchar(16) not null,
-  OUTCOME_ varchar(16) not null,
-  PERSON_ varchar(255) not null,
-  NETWORK_ bytea not null,
-  LOGIN_ varchar(36) not null,
-  TIMES_ bigint not null,
-  primary key (ID_)
+    ID_ varchar(64) not null,
+    AT_ bigint not null,
+    NODE_ varchar(255) not null,
+    WAY_ varchar(16) not null,
+    OUTCOME_ varchar(16) not null,
+    PERSON_ varchar(255) not null,
+    NETWORK_ bytea not null,
+    LOGIN_ varchar(36) not null,
+    TIMES_ bigint not null,
+    primary key (ID_)
 );
 create index CH_IDX_LOGIN_AT on CH_LOGIN (AT_ desc, ID_ desc);
 create index CH_IDX_LOGIN_PERSON on CH_LOGIN (PERSON_, AT_);
 create index CH_IDX_LOGIN_LOGIN on CH_LOGIN (LOGIN_);
 
 create table CH_LOGIN_GUEST (
-  PERSON_ varchar(255) not null,
-  ACCOUNT_ bytea not null,
-  primary key (PERSON_)
+    PERSON_ varchar(255) not null,
+    ACCOUNT_ bytea not null,
+    primary key (PERSON_)
 );
 
 create table CH_PASSKEY (
-  ID_ varchar(64) not null,
-  PERSON_ varchar(255) not null,
-  SEALED_ bytea not null,
-  ADDED_AT_ bigint not null,
-  USED_AT_ bigint,
-  COUNT_ bigint not null,
-  primary key (ID_)
+    ID_ varchar(64) not null,
+    PERSON_ varchar(255) not null,
+    SEALED_ bytea not null,
+    ADDED_AT_ bigint not null,
+    USED_AT_ bigint,
+    COUNT_ bigint not null,
+    primary key (ID_)
 );
 create index CH_IDX_PASSKEY_PERSON on CH_PASSKEY (PERSON_);
 
+-- Search index of the public text fields of cases.
+create table CH_TERM (
+    ROOT_ID_ varchar(64) not null,
+    FIELD_ varchar(255) not null,
+    TERM_ varchar(200) not null,
+    FILED_AT_ bigint not null,
+    primary key (ROOT_ID_, FIELD_)
+);
+create index CH_TERM_NEWEST on CH_TERM (TERM_, FILED_AT_ desc);
+
+-- Batches started by a release's transitional rule, with the release's proposer and approver.
+create table CH_BATCH_MANDATE (
+    BATCH_ varchar(64) not null,
+    ENACTMENT_ varchar(32) not null,
+    PROPOSER_ varchar(255) not null,
+    APPROVER_ varchar(255) not null,
+    primary key (BATCH_)
+);
+
+-- Indexes on Operaton's history, for statistics and case lists.
+create index CH_STEP_DURATIONS on ACT_HI_ACTINST (PROC_DEF_ID_, ACT_ID_, END_TIME_, ACT_INST_STATE_, DURATION_);
+create index CH_CASE_OFFERS on ACT_HI_IDENTITYLINK (ROOT_PROC_INST_ID_, TYPE_, GROUP_ID_);
