@@ -183,7 +183,7 @@ class AuditCommandIT {
             Said said = audit(data);
             assertThat(said.text())
                     .contains("Database and ledger agree.")
-                    .contains("The store of voter-3 is not sound", journal + " at byte ", "move the folder");
+                    .contains("The store of voter-3 is not sound", journal + " at byte ", "move the directory");
             assertThat(said.exit()).isEqualTo(AuditCommand.DIFFERS);
         } finally {
             Files.write(journal, sound);
@@ -198,9 +198,9 @@ class AuditCommandIT {
     void everyCaseIsJudgedOnItsModel() throws Exception {
         Said said = audit(data, "--conformance");
         assertThat(said.text())
-                .contains(head + " ledger entries read; 2 cases, 0 of them ended; 2 lawful so far")
-                .contains("Lawful: 100.0 % of all cases", "0 deviations", "0 places", "2 omissions")
-                .contains("The case has neither ended nor does any clock run for it.");
+                .contains(head + " ledger entries read; 2 cases, 0 of them ended; 2 conformant so far")
+                .contains("Conformant: 100.0 % of all cases", "0 deviations", "0 places", "2 omissions")
+                .contains("The case has not ended, and no clock is running for it.");
         assertThat(said.exit()).isEqualTo(AuditCommand.DIFFERS);
     }
 

@@ -148,7 +148,7 @@ class BackupCommandIT {
             quorum.ledger().receipt(quorum.ledger().head().size() - 1);
             Said said = run(Locale.ENGLISH, "backup", backup, data.toString(), "", "", "");
             assertThat(said.code).as(said.text).isZero();
-            assertThat(said.text).contains("THE KEYS OF PERSONS ARE NOT IN IT");
+            assertThat(said.text).contains("THE PERSONAL DATA KEYS ARE NOT IN IT");
         }
         // It does not run now, and is started for it.
         Said said = run(Locale.CHINA, "backup", backup, data.toString(), persons, "", "");
@@ -201,7 +201,7 @@ class BackupCommandIT {
         assertThat(repair.exit()).isEqualTo(RepairCommand.RIGHT);
         CommandRun judged =
                 CommandRun.of(out -> new AuditCommand(Locale.ENGLISH, out, out).run(List.of(whole, "--conformance")));
-        assertThat(judged.text()).containsSubsequence("Shard main", "0 cases", "Shard east", "1 lawful so far");
+        assertThat(judged.text()).containsSubsequence("Shard main", "0 cases", "Shard east", "1 conformant so far");
     }
 
     private static String fileInAShard(Path data) throws IOException {

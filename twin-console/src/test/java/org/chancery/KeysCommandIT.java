@@ -162,7 +162,7 @@ class KeysCommandIT {
         }
         Said nowhere = run(Locale.ENGLISH, "rotate", "--as", "a=" + folder.resolve("a.p12"));
         assertThat(nowhere.code).isEqualTo(2);
-        assertThat(nowhere.err).contains("no data folder");
+        assertThat(nowhere.err).contains("no data directory");
         assertThat(data).doesNotExist();
     }
 }

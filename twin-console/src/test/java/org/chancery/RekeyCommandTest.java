@@ -40,7 +40,7 @@ class RekeyCommandTest {
     @Tag(Suite.CLUSTER)
     void renewsTheKeyOfAStoppedNodeOnly() throws Exception {
         String data = folder.toString();
-        assertThat(run(Locale.ENGLISH, folder.resolve("none").toString()).err).contains("no such data folder");
+        assertThat(run(Locale.ENGLISH, folder.resolve("none").toString()).err).contains("no such data directory");
         assertThat(run(Locale.ENGLISH, data)).satisfies(said -> {
             assertThat(said.code).isEqualTo(RekeyCommand.UNCHANGED);
             assertThat(said.err).contains("no log");
@@ -60,7 +60,7 @@ class RekeyCommandTest {
         assertThat(said.out)
                 .as("the log's key and those of persons lay in the same folder")
                 .contains("generation", "voter-2 has a new key")
-                .contains("./chancery keys stolen --since TIME", "--data " + data, "keys of persons");
+                .contains("./chancery keys stolen --since TIME", "--data " + data, "personal data keys");
         assertThat(Files.readAllLines(folder.resolve("voter-1/keys/group.keys")))
                 .hasSize(1 + 2 * 3);
         assertThat(run(Locale.CHINA, data, "voter-2").out).contains("组密钥已更换", "./chancery keys stolen --since 时间");

@@ -176,7 +176,7 @@ class ChangesByHandTest {
         assertThat(office.remarks())
                 .as("each is one deviation, and no more")
                 .hasSize(3)
-                .allMatch(words -> words.contains("was changed by hand:"));
+                .allMatch(words -> words.contains("was changed manually:"));
     }
 
     @Test
@@ -261,7 +261,7 @@ class ChangesByHandTest {
         office.runJobs();
         assertThat(office.tokens(reviewed.getLast())).containsExactly("transfer");
         assertThat(office.tokens(unsent)).containsExactly("review");
-        assertThat(office.remarks()).hasSize(3).allMatch(words -> words.contains("went over by hand"));
+        assertThat(office.remarks()).hasSize(3).allMatch(words -> words.contains("was migrated manually"));
     }
 
     @Test
@@ -348,7 +348,7 @@ class ChangesByHandTest {
                 .extracting(Mapping::element, Mapping::cases)
                 .containsExactly(tuple("letters", 1L));
         office.complete(AMR_LI, number);
-        assertThat(office.remarks()).hasSize(2).allMatch(words -> words.contains("went over by hand"));
+        assertThat(office.remarks()).hasSize(2).allMatch(words -> words.contains("was migrated manually"));
 
         office.record(migration);
         assertThat(unrecorded(number)).isEmpty();

@@ -72,7 +72,7 @@ final class EnactmentOffice implements AutoCloseable {
                                 .isInstanceOfSatisfying(
                                         Judgement.Deviation.class,
                                         deviation -> assertThat(deviation.reason())
-                                                .startsWith("The case went over by hand")));
+                                                .startsWith("The case was migrated manually")));
             }
         }
     }

@@ -92,7 +92,7 @@ class ManyMigrationsTest {
 
             long migrated = System.nanoTime();
             office.record(migration);
-            assertThat(office.remarks()).hasSize(CASES).allMatch(words -> words.contains("went over by hand"));
+            assertThat(office.remarks()).hasSize(CASES).allMatch(words -> words.contains("was migrated manually"));
             assertThat(numbers.stream().map(number -> office.engine.seals().of(AUDITOR, number)))
                     .extracting(Seals.Seal::state)
                     .containsOnly(Seals.State.OPEN);

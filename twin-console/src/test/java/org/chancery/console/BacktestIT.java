@@ -79,7 +79,7 @@ class BacktestIT {
     private void backtest(Office office, String draft) throws IOException {
         Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
         page.navigate(Tab.BACKTEST.address(draft));
-        assertThat(page.locator(".backtest .empty")).containsText("has not been tried");
+        assertThat(page.locator(".backtest .empty")).containsText("has not been tested");
         page.locator("#backtest-open").check();
         page.locator("#backtest-start").press("Enter");
 

@@ -131,7 +131,7 @@ class BehindProxyIT {
         assertThat(stranger.headers().firstValue("WWW-Authenticate")).isPresent();
         HttpResponse<String> missing = signedIn("zhao", "真密码", "192.0.2.7");
         assertThat(missing.statusCode()).isEqualTo(404);
-        assertThat(missing.body()).contains("\"detail\":\"There is no such thing here");
+        assertThat(missing.body()).contains("\"detail\":\"This does not exist");
         assertThat(get("/api/receipts/999999", "Sec-Fetch-Site", "cross-site").body())
                 .contains("not-found", "\"detail\"");
     }

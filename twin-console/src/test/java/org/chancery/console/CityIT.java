@@ -132,7 +132,7 @@ class CityIT extends StagedRoom {
         page.locator("#city-slider").press("Home");
         assertThat(page).hasURL(Pattern.compile("at=2026"));
         assertThat(page.locator(".city-warnings")).containsText("正在回看");
-        assertThat(page.locator(".city-case")).containsText("当时此案件不在办理中");
+        assertThat(page.locator(".city-case")).containsText("当时此办件不在办理中");
         assertThat(page.locator(".city-case .diagram-sign, .city-pin[data-kind=alert]"))
                 .hasCount(0);
         assertThat(height(page)).isLessThan(height);

@@ -341,7 +341,7 @@ class ClusterIT {
         assertThat(command("list"))
                 .containsPattern("(?m)^voter-4  127.0.0.1:" + (cluster.port + 5) + "  votes  \\w{64}  engine$")
                 .containsSubsequence(
-                        "Order 3, proposed at voter-1: waits for a second administrator",
+                        "Order 3, proposed at voter-1: waiting for a second administrator",
                         "remove voter-4",
                         "Order 2, proposed at voter-2: declined",
                         "role voter-4 standby",

@@ -165,7 +165,7 @@ class DevicesIT {
 
         Page officer = office.person("officer", "en", ColorScheme.LIGHT, 1280, 800);
         officer.navigate("erasures?device=" + LAMP);
-        assertThat(officer.locator(".erasure-households")).containsText("is in no dwelling");
+        assertThat(officer.locator(".erasure-households")).containsText("is not in a dwelling");
         officer.getByLabel("Id of a household’s device").fill(METER);
         button(officer, "Show households").click();
         officer.locator(".tenancies tbody tr:nth-child(2) button").click();

@@ -148,7 +148,7 @@ class DutiesIT {
         english.navigate("organisation?of=tax");
         button(english, "Change Counter").click();
         button(english, "Remove").click();
-        assertThat(english.locator(".notice-problem")).containsText("Somebody still has this position");
+        assertThat(english.locator(".notice-problem")).containsText("Someone still has this position");
         gallery.look(english, "organisation", "en");
     }
 
@@ -173,7 +173,7 @@ class DutiesIT {
 
         Page deputy = enter("registrar2", "en");
         deputy.navigate("inbox?task=" + task.id());
-        assertThat(deputy.locator(".handover")).containsText("You stand in for Wang Min");
+        assertThat(deputy.locator(".handover")).containsText("You are substituting for Wang Min");
         deputy.locator(".handover summary").click();
         deputy.locator("chancery-form form").waitFor();
         gallery.look(deputy, "task-deputy", "en");
@@ -184,7 +184,7 @@ class DutiesIT {
                 .containsText("Li Ming");
         deputy.navigate("substitutions");
         button(deputy, "End now: Li Ming for Wang Min").click();
-        assertThat(deputy.locator("tbody tr")).containsText("Over");
+        assertThat(deputy.locator("tbody tr")).containsText("Ended");
         gallery.look(deputy, "substitutions", "en");
     }
 
@@ -233,11 +233,11 @@ class DutiesIT {
         Page page = enter("hotline", "en");
         page.navigate("inbox?task="
                 + engine.tasks().inbox(actor("hotline"), number).getFirst().id());
-        assertThat(page.locator(".handover .notice")).containsText("must be another person");
+        assertThat(page.locator(".handover .notice")).containsText("A different person must do this step");
         page.locator("#pick-all").check();
         page.locator("#bulk-claim").click();
-        assertThat(page.locator(".bulk-sum")).hasText("Dry run of 1: 0 to change, 0 already so, 1 refused.");
-        assertThat(page.locator(".bulk-reasons summary")).containsText("You already had a hand in this case");
+        assertThat(page.locator(".bulk-sum")).hasText("Dry run of 1: 0 to change, 0 unchanged, 1 refused.");
+        assertThat(page.locator(".bulk-reasons summary")).containsText("You already worked on this case");
         gallery.look(page, "appeal-barred", "en");
         FiledCase.complete(office, "hotline2", number, Map.of("reviewDecision", "uphold", "reviewNote", note));
     }

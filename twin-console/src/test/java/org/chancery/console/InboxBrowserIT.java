@@ -186,8 +186,8 @@ class InboxBrowserIT {
         chief.locator("#bulk-reassign").click();
         chief.locator("#bulk-to").selectOption(new SelectOption().setLabel("Li Ming"));
         assertThat(chief.locator(".bulk .inset"))
-                .hasText("Hand over to Li Ming: all tasks of the list ‘My groups’, except 1 unticked.");
-        assertThat(chief.locator(".bulk-sum")).hasText("Dry run of 2: 2 to change, 0 already so, 0 refused.");
+                .hasText("Reassign to Li Ming: all tasks of the list ‘My groups’, except 1 unticked.");
+        assertThat(chief.locator(".bulk-sum")).hasText("Dry run of 2: 2 to change, 0 unchanged, 0 refused.");
 
         Actor faster = FiledCase.actor(office, "registrar");
         Tasks tasks = office.part(Engine.class).tasks();
@@ -197,7 +197,7 @@ class InboxBrowserIT {
         Locator go = chief.locator("#bulk-go");
         Patiently.until(chief, go::click, chief.locator("#bulk-result:has-text('1 done, 1 refused')"));
         assertThat(chief.locator(".bulk-reasons summary")).containsText("Wang Min");
-        assertThat(chief.locator(".task-list .task-holder").first()).hasText("Taken on by Li Ming");
+        assertThat(chief.locator(".task-list .task-holder").first()).hasText("Assigned to Li Ming");
         gallery.look(chief, "inbox-bulk", "en");
 
         chief.locator("#bulk-undo").click();
@@ -205,7 +205,7 @@ class InboxBrowserIT {
         chief.locator("#bulk-close").click();
         assertThat(chief.locator(".bulk-bar label")).hasText("Select all 3 that match");
         assertThat(chief.locator(".task-list .task-holder"))
-                .hasText(new String[] {"Taken on by Wang Min", "Taken on by Wang Min", "Not taken yet"});
+                .hasText(new String[] {"Assigned to Wang Min", "Assigned to Wang Min", "Unassigned"});
     }
 
     private void whatIsMineAndOverdueInOneDistrictIsTwoClicksAway() {

@@ -89,7 +89,7 @@ class KeyboardDayIT {
         page.reload();
         arrives(NOTE_FIELD);
         assertThat(page.locator(NOTE_FIELD)).hasValue(NOTE);
-        assertThat(page.locator("chancery-draft")).containsText("is back");
+        assertThat(page.locator("chancery-draft")).containsText("has been restored");
     }
 
     private void attaches() {

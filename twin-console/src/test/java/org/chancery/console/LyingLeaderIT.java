@@ -212,13 +212,13 @@ class LyingLeaderIT {
                     .execute();
         });
         await(number, State.DEVIATED);
-        assertThat(signed("issue", "issue was begun although")).isNotEmpty();
+        assertThat(signed("issue", "issue was started although")).isNotEmpty();
         Page page = enter("founder", "en", number);
         page.locator("[data-seal=DEVIATED]").waitFor();
         assertThat(page.locator(".finding")).not().hasCount(0);
         assertThat(page.locator(".witnessed .mark-found")).hasCount(2);
         assertThat(page.locator(".findings + .witnessed")) // what is signed moves nobody who writes above
-                .containsText("deviations named: ");
+                .containsText("deviations found: ");
         gallery.look(page, "seal-skipped", "en");
         nothingToMend();
 
@@ -230,12 +230,12 @@ class LyingLeaderIT {
         assertThat(seal.sealing().signatures())
                 .extracting(Sealing.Signature::verdict)
                 .containsOnly(Sealing.Verdict.DEVIATED);
-        assertThat(page.locator("[data-seal=DEVIATED]")).containsText("Cannot be sealed");
+        assertThat(page.locator("[data-seal=DEVIATED]")).containsText("Cannot be certified");
         assertThat(page.locator(".seal > .rows")).containsText("deviated from its model");
         page.context().close();
 
         Page end = enter("auditor", "zh-CN", number);
-        assertThat(end.locator("[data-seal=DEVIATED]")).containsText("不能封存");
+        assertThat(end.locator("[data-seal=DEVIATED]")).containsText("不能存证");
         assertThat(end.locator(".witnessed .mark-found")).hasCount(2);
         gallery.look(end, "seal-skipped-end", "zh-CN");
         byte[] file = engine.seals().certificates(auditor, number).orElseThrow().getBytes(StandardCharsets.UTF_8);
@@ -244,7 +244,7 @@ class LyingLeaderIT {
                 .isInstanceOfSatisfying(
                         CertificateVerifier.Outcome.Genuine.class,
                         genuine -> assertThat(genuine.sealing().isSealed()).isFalse());
-        anybodyChecksTheCertificates(end, number, "未封存", "“签发执照与信用代码”已开始");
+        anybodyChecksTheCertificates(end, number, "未存证", "“签发执照与信用代码”已开始");
         nothingToMend();
     }
 
@@ -328,7 +328,7 @@ class LyingLeaderIT {
         assertThat(seal.sealing().isSealed()).isFalse();
         assertThat(signed("register", "completed for tax"))
                 .anySatisfy(reason -> assertThat(reason).contains("register was completed for tax; it belongs to amr"))
-                .anySatisfy(reason -> assertThat(reason).contains("although").contains("held it"));
+                .anySatisfy(reason -> assertThat(reason).contains("although").contains("it was assigned to"));
 
         Page page = enter("auditor", "zh-CN", number);
         page.locator("[data-seal=DEVIATED]").waitFor();
@@ -382,7 +382,7 @@ class LyingLeaderIT {
         page.locator(".rows td").first().waitFor();
         assertThat(page.locator(".sentence").allInnerTexts()).contains("“登记审核”由税务局完成，而它属于市场监管局（登记机关）。");
         gallery.look(page, "ledger-deviations", "zh-CN");
-        anybodyChecksTheCertificates(page, number, "未封存", "“登记审核”由税务局完成，而它属于市场监管局（登记机关）。");
+        anybodyChecksTheCertificates(page, number, "未存证", "“登记审核”由税务局完成，而它属于市场监管局（登记机关）。");
         nothingToMend();
         gallery.look(page, "verify-certificate-open", "zh-CN");
         page.context().close();
@@ -403,7 +403,7 @@ class LyingLeaderIT {
         anybodyChecksTheCertificates(
                 second,
                 number,
-                "Sealed since",
+                "Certified on",
                 "was completed for Taxation; it belongs to Market Regulation (registrar).",
                 data.resolve("recorded.html"));
         nothingToMend();

@@ -158,7 +158,7 @@ class OutsideWitnessIT {
                         .orElseThrow());
         Outcome verified = java(VerifyCommand.class, file.toString(), "--policy", policy.toString());
         assertThat(verified.code).as(verified.output).isZero();
-        assertThat(verified.output).contains("VALID: the case is sealed", "court: ");
+        assertThat(verified.output).contains("VALID: the case has been certified", "court: ");
     }
 
     @Test
@@ -177,7 +177,7 @@ class OutsideWitnessIT {
                 court.resolve("witness").toString(),
                 "--once");
         assertThat(outcome.code).as(outcome.output).isZero();
-        Matcher stated = Pattern.compile("stated: all of the first (\\d+) entries are lawful")
+        Matcher stated = Pattern.compile("stated: all of the first (\\d+) entries are conformant")
                 .matcher(outcome.output);
         assertThat(stated.find()).as(outcome.output).isTrue();
         assertThat(Long.parseLong(stated.group(1))).isGreaterThanOrEqualTo(recorded);
@@ -225,7 +225,7 @@ class OutsideWitnessIT {
                 findings.toString(),
                 "--key-file",
                 data.resolve("sealing.policy").toString());
-        assertThat(outcome.output).startsWith("LAWFUL: all of the first ");
+        assertThat(outcome.output).startsWith("CONFORMANT: all of the first ");
         assertThat(outcome.code).isZero();
         assertThat(text("judges.vkey").lines()).hasSizeGreaterThanOrEqualTo(2);
         assertThat(Files.readString(data.resolve("sealing.policy")))

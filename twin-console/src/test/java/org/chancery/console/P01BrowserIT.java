@@ -165,12 +165,12 @@ class P01BrowserIT {
         });
         clerks.forEach(
                 clerk -> Patiently.answered(clerk, () -> new FormJs(clerk).send(), clerk.locator(".notice-done")));
-        assertThat(founder.locator(".case-head .tag")).hasText("部分准予");
+        assertThat(founder.locator(".case-head .tag")).hasText("部分准予许可");
         assertThat(founder.locator(".tokens li")).hasText(new String[] {"补办银行开户"});
 
         take(bank);
         new FormJs(bank).tick("通过").text("bankNumber", "YY-2026-0001").sendUntil(bank.locator(".notice-done"));
-        assertThat(founder.locator(".case-head .tag")).hasText("准予");
+        assertThat(founder.locator(".case-head .tag")).hasText("准予许可");
         assertThat(founder.locator(".tokens li")).hasCount(0);
     }
 
@@ -222,7 +222,7 @@ class P01BrowserIT {
         Page stranger = office.visitor("zh-CN", ColorScheme.LIGHT, 1280, 800);
         stranger.navigate("verify");
         stranger.locator("#receipt-file").setInputFiles(filing);
-        assertThat(stranger.locator("[data-verdict=revoked]")).containsText("准予");
+        assertThat(stranger.locator("[data-verdict=revoked]")).containsText("准予许可");
         assertThat(stranger.locator(".later")).hasCount(0);
         assertThat(stranger.locator(".verify-answer")).containsText("650102199003074516"); // the founder's own receipt
         looks(stranger, "zh-CN");
@@ -296,7 +296,7 @@ class P01BrowserIT {
             quorum.start("voter-2");
             quorum.start("voter-3");
         }
-        assertThat(founder.locator(".status-chip")).hasText("正常记录");
+        assertThat(founder.locator(".status-chip")).hasText("存证服务正常");
         form.sendUntil(founder.locator(".confirmation"));
         founder.waitForURL("**/applied/**");
     }

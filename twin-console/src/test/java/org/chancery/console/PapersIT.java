@@ -118,13 +118,13 @@ class PapersIT {
         Page second = office.person("registrar", "en", ColorScheme.LIGHT, 1280, 800);
         second.navigate(address);
         assertThat(second.locator(NOTE_FIELD)).hasValue(NOTE);
-        assertThat(second.locator("chancery-draft")).containsText("is back");
+        assertThat(second.locator("chancery-draft")).containsText("has been restored");
         assertThat(second.locator("#internal-status")).hasValue("EXAMINING");
         gallery.look(second, "papers-task", "en");
 
         PATIENT.act(() -> tasks.release(registrar, address.substring(address.indexOf('=') + 1)));
         second.locator("chancery-draft button").press("Enter");
-        assertThat(second.locator("chancery-draft[data-state=failed]")).containsText("Take the task first");
+        assertThat(second.locator("chancery-draft[data-state=failed]")).containsText("Claim the task first");
         second.context().close();
 
         theColleagueIsTold();
@@ -176,7 +176,7 @@ class PapersIT {
                     .locator(".action")
                     .press("Enter");
             assertThat(atStake.locator("li")).containsText(whom.getValue() + " in " + number);
-            assertThat(atStake).containsText("this person: 1. That stay: 1.");
+            assertThat(atStake).containsText("this person: 1. Kept: 1.");
         }
         gallery.look(officer, "papers-erasure", "en");
         Locator toConfirm = officer.locator(".erasure-decision .papers-at-stake li");

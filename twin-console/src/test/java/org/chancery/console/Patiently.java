@@ -16,7 +16,7 @@ final class Patiently {
     private static final Pattern AGAIN =
             Pattern.compile("未记录：|缺席的节点后重试|尚不能确定是否已记录|Not recorded:|not yet known whether");
     private static final Pattern DOUBT = Pattern.compile("尚不能确定是否已记录|not yet known whether");
-    private static final Pattern ALREADY = Pattern.compile("已由他人先行办理|Somebody else was faster");
+    private static final Pattern ALREADY = Pattern.compile("已由他人先行办理|Someone else got there first");
 
     private Patiently() {}
 

@@ -70,7 +70,7 @@ class ShardsBrowserIT {
         assertThat(office.part(Shards.class).all()).hasSize(1);
         confirm(admin.locator(".notice-done"));
 
-        assertThat(admin.locator("tbody tr").last()).containsText(Pattern.compile("east650102.*6502voter-1正常记录"));
+        assertThat(admin.locator("tbody tr").last()).containsText(Pattern.compile("east650102.*6502voter-1存证服务正常"));
     }
 
     private static void name(String name) {

@@ -92,7 +92,7 @@ class TroubleIT {
         }
         assertThat(registrar.locator("textarea[id*=c-registrarNote]")).hasValue("材料齐全");
         form.sendUntil(registrar.locator(".notice-done")); // at once, and again as told until it is recorded
-        assertThat(registrar.locator(".status-chip")).hasText("正常记录");
+        assertThat(registrar.locator(".status-chip")).hasText("存证服务正常");
     }
 
     @Test

@@ -274,7 +274,7 @@ class WaysInIT {
 
         third.navigate("sign-ins");
         assertThat(third.locator("h1")).isVisible();
-        assertThat(third.locator("h1")).not().hasText("Log-ins");
+        assertThat(third.locator("h1")).not().hasText("Sign-ins");
     }
 
     @Test

@@ -44,7 +44,7 @@ abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
         assertThat(page.locator(".change-list > ol > li")).containsText(new String[] {
             "department: was “bank”, is “tax”",
             "“Invoice quota”, row 4, Invoices a month at most: was 50, is 80.",
-            "greatest length: was “120”, is “80”",
+            "maximum length: was “120”, is “80”",
             "task listener on “create”: was not set",
             "The decision step “Invoice quota” was moved",
             "text “title”"
@@ -56,7 +56,7 @@ abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
         sentence(page, "row 4").press("Enter");
         assertThat(page.locator(".side-pair td[data-tone] code")).hasText(new String[] {"50", "80"});
         gallery.look(page, "changes-table", "en");
-        sentence(page, "greatest length").click();
+        sentence(page, "maximum length").click();
         assertThat(page.locator(".side-after .tone-changed.is-sought")).containsText("maxLength 80");
         gallery.look(page, "changes-form", "en");
         diagramsGoInStep(page);

@@ -30,7 +30,7 @@ abstract class WorkbenchDraftsTests extends WorkbenchIT.SharedApplication {
         page.locator("#new-key").fill("est");
         page.locator("#new-office").fill("amr");
         button(page, "Make service").click();
-        assertThat(page.locator("[data-way=new] [role=alert]")).containsText("is in force");
+        assertThat(page.locator("[data-way=new] [role=alert]")).containsText("already exists");
         page.locator("#new-key").fill("stall");
         Patiently.until(page, button(page, "Make service")::click, page.locator(".draft-head"));
         String id = drafts.list(analyst).getFirst().id();

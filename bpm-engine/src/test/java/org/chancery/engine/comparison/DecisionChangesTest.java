@@ -47,7 +47,7 @@ class DecisionChangesTest {
     void aRowThatComesOrGoesDoesNotMoveTheOthers() {
         assertThat(told(A, "", C, C + rule("n", "4", "-", "99")))
                 .containsExactly(
-                        "CHANGES Row 1 of “Quota” is gone. [when size: 1, then monthly: 10]",
+                        "CHANGES Row 1 of “Quota” was removed. [when size: 1, then monthly: 10]",
                         "CHANGES Row 3 of “Quota” is new. [when size: 4, then monthly: 99]");
     }
 
@@ -100,7 +100,7 @@ class DecisionChangesTest {
                         "<decisionTable",
                         "<informationRequirement><requiredInput href='#firm'/></informationRequirement><decisionTable"))
                 .containsExactly(
-                        "CHANGES The decision “Quota” now draws on “Firm”.",
+                        "CHANGES The decision “Quota” now depends on “Firm”.",
                         "CHANGES The decision “Quota”, hit policy: was “FIRST”, is “COLLECT”.");
     }
 

@@ -80,7 +80,7 @@ class DisguisesTest {
                         Map.of(), Map.of("p.bpmn", PROCESS, "q.dmn", TABLE, "f.form", FORM, "t.properties", "a=b")))
                 .contains(
                         "CHANGES The file q.dmn is new.",
-                        "CHANGES The way from “Fit?” to “Granted” is new. [condition: score > 50]",
+                        "CHANGES The flow from “Fit?” to “Granted” is new. [condition: score > 50]",
                         "CHANGES Row 3 of “Quota” is new. [when size: 3, when risk: 9, then monthly: 50]",
                         "CHANGES The texts in t.properties, text “a”: was not set, is “b”.")
                 .anyMatch(line -> line.contains("“Has debts”") && line.contains("required: true"));

@@ -22,7 +22,7 @@ class FileChangesTest {
                         Map.of("permit.bpmn", Told.edited(PROCESS, "amr", "tax"), "a.scenario", "x")))
                 .containsExactly(
                         "BREAKS The task “Check”, department: was “amr”, is “tax”.",
-                        "CHANGES The file old.form is gone.",
+                        "CHANGES The file old.form was removed.",
                         "COSMETIC The file a.scenario is new.",
                         "COSMETIC The file p.bpmn is now called permit.bpmn.");
     }
@@ -47,7 +47,7 @@ class FileChangesTest {
                         "60",
                         "6"))
                 .containsExactly(
-                        "CHANGES The texts in p_en.properties, what applicants are told at the status REFUSED:"
+                        "CHANGES The texts in p_en.properties, message to applicants for the status REFUSED:"
                                 + " was “60 days”, is “6 days”.",
                         "COSMETIC The texts in p_en.properties, text “title”: was “Permit”, is “Licence”.");
     }
@@ -55,14 +55,14 @@ class FileChangesTest {
     @Test
     void aScenarioIsToldByItsLines() {
         assertThat(Told.of("a.scenario", "a\nb\nc\n", "b\n", "x\ny\n"))
-                .containsExactly("COSMETIC The scenario a.scenario was changed (lines gone: 1, new: 2).");
+                .containsExactly("COSMETIC The scenario a.scenario was changed (lines removed: 1, new: 2).");
         assertThat(Told.of("a.scenario", "a\nb\n", "\n", " \r\n\r\n")).isEmpty();
     }
 
     @Test
     void againstAVersionAllScenariosAreOneChange() {
         assertThat(Told.between(Map.of(), Map.of("a.scenario", "a", "b.scenario", "b")))
-                .containsExactly("COSMETIC 2 scenarios come with it; the earlier edition keeps none.");
+                .containsExactly("COSMETIC 2 scenarios are included; the earlier revision has none.");
     }
 
     @Test

@@ -23,7 +23,7 @@ class FormChangesTest {
     @Test
     void aChangedRuleOfAFieldIsOneNamedChange() {
         assertThat(told(":11", ":20"))
-                .containsExactly("CHANGES The field “Phone” of the form “apply”, greatest length: was “11”, is “20”.");
+                .containsExactly("CHANGES The field “Phone” of the form “apply”, maximum length: was “11”, is “20”.");
     }
 
     @Test
@@ -31,7 +31,7 @@ class FormChangesTest {
         assertThat(told("\"personal\",\"subject\":\"agent\"", "\"public\""))
                 .containsExactly(
                         "CHANGES The field “Phone” of the form “apply”, personal or public: was “personal”, is “public”.",
-                        "CHANGES The field “Phone” of the form “apply”, whose personal data: was “agent”, is no longer set.");
+                        "CHANGES The field “Phone” of the form “apply”, data subject: was “agent”, is no longer set.");
     }
 
     @Test

@@ -66,7 +66,7 @@ class ProcessChangesTest {
         assertThat(told("> 50", "> 80", "P3D", "P5D"))
                 .containsExactly(
                         "CHANGES The boundary event “Late”, timer: was “timeDuration P3D”, is “timeDuration P5D”.",
-                        "CHANGES The way from “Fit?” to “Granted”, condition: was “score > 50”, is “score > 80”.");
+                        "CHANGES The flow from “Fit?” to “Granted”, condition: was “score > 50”, is “score > 80”.");
     }
 
     @Test
@@ -78,7 +78,7 @@ class ProcessChangesTest {
                         "<userTask id='seal' name='Seal' c:candidateGroups='police'/>" + flow("g", "seal", "granted")
                                 + END))
                 .containsExactly(
-                        "CHANGES The task “Seal” was put in between “Fit?” and “Granted”. [department: police]");
+                        "CHANGES The task “Seal” was inserted between “Fit?” and “Granted”. [department: police]");
     }
 
     @Test
@@ -91,7 +91,7 @@ class ProcessChangesTest {
                         END,
                         "<task id='seal' name='Seal'/>" + flow("g", "seal", "granted") + END))
                 .hasSize(2)
-                .contains("CHANGES The way from “Fit?” to “Seal”, condition: was “score > 50”, is “score > 5”.");
+                .contains("CHANGES The flow from “Fit?” to “Seal”, condition: was “score > 50”, is “score > 5”.");
     }
 
     @Test
@@ -103,8 +103,8 @@ class ProcessChangesTest {
                         flow("z", "fee", "fit"),
                         flow("f4", "sign", "fit"),
                         ""))
-                .containsExactly("CHANGES The task “Sign” was moved: it stood between “Fee” and “Fit?”,"
-                        + " and stands between “Applied” and “Check”.");
+                .containsExactly("CHANGES The task “Sign” was moved: it was between “Fee” and “Fit?”,"
+                        + " and is now between “Applied” and “Check”.");
     }
 
     @Test
@@ -121,8 +121,8 @@ class ProcessChangesTest {
                         flow("f4", "sign", "fit"),
                         ""))
                 .containsExactly(
-                        "BREAKS The task “Sign” was taken out from between “Fee” and “Fit?”.",
-                        "CHANGES The automatic step “Fee” was taken out from between “Check” and “Sign”.");
+                        "BREAKS The task “Sign” was removed from between “Fee” and “Fit?”.",
+                        "CHANGES The automatic step “Fee” was removed from between “Check” and “Sign”.");
     }
 
     @Test
@@ -130,8 +130,8 @@ class ProcessChangesTest {
         assertThat(told(END, "<task id='x' name='X'/>" + flow("a", "fit", "x") + flow("b", "x", "refused") + END))
                 .containsExactly(
                         "CHANGES The step “X” is new.",
-                        "CHANGES The way from “Fit?” to “X” is new.",
-                        "CHANGES The way from “X” to “Refused” is new.");
+                        "CHANGES The flow from “Fit?” to “X” is new.",
+                        "CHANGES The flow from “X” to “Refused” is new.");
     }
 
     @Test
@@ -141,9 +141,9 @@ class ProcessChangesTest {
         assertThat(told("\"sign\"", "\"sign2\""))
                 .containsExactly("BREAKS The task “Sign” has another id: was sign, is sign2.");
         assertThat(told("<userTask id=\"sign\"", "<receiveTask id=\"sign\""))
-                .containsExactly("BREAKS “Sign” is of another kind: was task, is receiving step.");
+                .containsExactly("BREAKS “Sign” has a different type: was task, is receiving step.");
         assertThat(told("name=\"Sign\"/>", "name=\"Sign\"><multiInstanceLoopCharacteristics/></userTask>"))
-                .containsExactly("BREAKS The task “Sign”, several instances: added.");
+                .containsExactly("BREAKS The task “Sign”, multi-instance: added.");
         assertThat(told(
                         "<userTask id=\"sign\" name=\"Sign\"/>",
                         "",
@@ -165,9 +165,9 @@ class ProcessChangesTest {
     @Test
     void flowsAreToldByTheirEnds() {
         assertThat(told("targetRef=\"refused\"", "targetRef=\"check\""))
-                .containsExactly("CHANGES The way from “Fit?” to “Refused” now leads from “Fit?” to “Check”.");
+                .containsExactly("CHANGES The flow from “Fit?” to “Refused” now leads from “Fit?” to “Check”.");
         assertThat(told(" default=\"no\"", ""))
-                .containsExactly("CHANGES The way from “Fit?” to “Refused”, taken if no other fits: removed.");
+                .containsExactly("CHANGES The flow from “Fit?” to “Refused”, default flow: removed.");
     }
 
     @Test

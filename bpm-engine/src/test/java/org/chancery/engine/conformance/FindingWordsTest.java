@@ -117,9 +117,9 @@ class FindingWordsTest {
                         new Term(Kind.ELEMENT, "register", ""),
                         new Text(" was completed by "),
                         new Term(Kind.PERSON, "k2", "tax"),
-                        new Text(", although "),
+                        new Text(", although it was assigned to "),
                         new Term(Kind.PERSON, "k1", "amr"),
-                        new Text(" held it."));
+                        new Text("."));
     }
 
     /** Who recorded what: the terms have kinds, the signed line is as it was before these were known. */
@@ -145,8 +145,8 @@ class FindingWordsTest {
                         "The office had moved."));
         FindingWords words = new FindingWords(Locale.ENGLISH);
         assertThat(words.of(finding))
-                .isEqualTo("The deviation of entry 7 at register (skipped) is recorded: audit AUDITOR gave the ground,"
-                        + " amr ADMINISTRATOR confirmed it. Ground: The office had moved.");
+                .isEqualTo("The deviation of entry 7 at register (skipped) is recorded: audit AUDITOR gave the reason,"
+                        + " amr ADMINISTRATOR confirmed it. Reason: The office had moved.");
         assertThat(words.wording(finding).parts())
                 .contains(
                         new Term(Kind.FINDING, "skipped", ""),

@@ -287,12 +287,12 @@ class CaseCertificateTest {
         CaseCertificateNote second = sign(audit, NOON.plusSeconds(5), json("followed", 10, 9));
         String file = CaseCertificateNote.file(List.of(first, second));
         assertThat(verify(file.getBytes(StandardCharsets.UTF_8), 0))
-                .contains("the case is sealed since 2026-11-23 20:00:05", "Case Jx0Q, model est 3", "court: followed");
+                .contains("the case has been certified since 2026-11-23 20:00:05", "Case Jx0Q, model est 3", "court: followed");
         assertThat(verify(CaseCertificateNote.file(List.of(first)).getBytes(StandardCharsets.UTF_8), 1))
-                .contains("NOT SEALED: 1 of the 2");
+                .contains("NOT CERTIFIED: 1 of the 2");
         CaseCertificateNote against = sign(audit, NOON, json("deviated", 10, 9));
         assertThat(verify(CaseCertificateNote.file(List.of(against, first)).getBytes(StandardCharsets.UTF_8), 1))
-                .contains("NOT SEALED", "audit: deviated", "deviation in entry 7: Task was begun too early.");
+                .contains("NOT CERTIFIED", "audit: deviated", "deviation in entry 7: Task was begun too early.");
         assertThat(verify(CaseCertificateNote.file(List.of(first, first)).getBytes(StandardCharsets.UTF_8), 1))
                 .contains("ALTERED");
         SigningKey stranger = SigningKey.open(folder.resolve("stranger.p12"), "lawfulness", "nobody.example");

@@ -88,18 +88,18 @@ class CertificateWordsTest {
 
     @Test
     void aPersonIsSomebodyOfTheirOrganisation() throws Exception {
-        String reason = "register was completed by k2, although k1 held it.";
+        String reason = "register was completed by k2, although it was assigned to k1.";
         certificate(finding(
                 "other-holder",
                 "{\"actor\":\"k2\",\"actorOrg\":\"tax\",\"holder\":\"k1\",\"holderOrg\":\"tax\"}",
                 reason));
         assertThat(verify(Locale.ENGLISH))
-                .contains("by a clerk of Taxation, although another clerk of Taxation held it.")
+                .contains("by a clerk of Taxation, although it was assigned to another clerk of Taxation.")
                 .doesNotContain("k1", "k2");
         certificate(finding("other-holder", "{\"actor\":\"k2\",\"holder\":\"k1\"}", reason));
         assertThat(verify(Locale.ENGLISH))
                 .as("a certificate of a judge that does not tell for whom they acted")
-                .contains("by somebody not named here, although somebody else held it.");
+                .contains("by someone not named here, although it was assigned to someone else.");
     }
 
     /** Our words are said only where they say what was signed. */
@@ -114,7 +114,7 @@ class CertificateWordsTest {
 
     @Test
     void anotherModelNamesNothing() throws Exception {
-        certificate(finding("nobody", "{}", "register was completed without anybody being named."));
+        certificate(finding("nobody", "{}", "register was completed without anyone being named."));
         Files.writeString(folder.resolve("other.bpmn"), MODEL.replace("核准", "驳回"));
         assertThat(verify(Locale.ENGLISH, "--model", "other.bpmn"))
                 .contains("not the model under which the case ran", "7: register was completed without")
@@ -129,8 +129,8 @@ class CertificateWordsTest {
     @Test
     void whoRecordedWhatIsToldInWords() throws Exception {
         String recorded =
-                "The deviation of entry 5 at register (not-claimed) is recorded: audit AUDITOR gave the ground,"
-                        + " amr ADMINISTRATOR confirmed it. Ground: ill";
+                "The deviation of entry 5 at register (not-claimed) is recorded: audit AUDITOR gave the reason,"
+                        + " amr ADMINISTRATOR confirmed it. Reason: ill";
         certificate(finding(
                 "deviation-recorded",
                 "{\"confirmer\":\"amr ADMINISTRATOR\",\"ground\":\"ill\",\"of\":\"5\",\"proposer\":\"audit AUDITOR\","

@@ -83,7 +83,7 @@ class NodeSignatureTest {
         assertThat(said(Locale.SIMPLIFIED_CHINESE, signed(NodeKey.Algorithm.P256)))
                 .contains("由节点 engine-1 记录并签名（P-256 与 SHA-256）: engine-1+");
         assertThat(said(Locale.ENGLISH, signed(NodeKey.Algorithm.SM2).replace("\"v\":3", "\"v\":4")))
-                .contains("the signature of the node that made the record does not hold");
+                .contains("the signature of the node that made the record is not valid");
     }
 
     private String said(Locale locale, String record) throws Exception {

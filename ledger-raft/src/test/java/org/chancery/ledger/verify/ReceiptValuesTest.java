@@ -185,7 +185,7 @@ class ReceiptValuesTest {
                 .doesNotContain("string:");
         assertThat(command.run(folder, List.of("r.receipt", "--key", key, "--zone", "Moon")))
                 .isEqualTo(2);
-        assertThat(out.toString(StandardCharsets.UTF_8)).endsWith("This is no time zone: Moon\n");
+        assertThat(out.toString(StandardCharsets.UTF_8)).endsWith("This is not a time zone: Moon\n");
     }
 
     @Test

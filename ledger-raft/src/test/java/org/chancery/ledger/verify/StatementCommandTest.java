@@ -48,21 +48,21 @@ class StatementCommandTest {
     void itSaysWhoStatedWhatOfHowManyEntries() {
         Said all = run(Locale.ENGLISH, "lawful");
         assertThat(all.text)
-                .startsWith("LAWFUL: all of the first 12 entries\n")
-                .contains("court.example/witness/lawfulness stated on 2026-11-24 01:02:03.456 UTC")
+                .startsWith("CONFORMANT: all of the first 12 entries\n")
+                .contains("Stated by court.example/witness/lawfulness on 2026-11-24 01:02:03.456 UTC")
                 .contains(
                         "log: log.example/main", SignedStatement.head(12).root().base64());
         assertThat(all.code).isZero();
         Said some = run(Locale.ENGLISH, "s", "--findings", "l");
         assertThat(some.text)
-                .startsWith("NOT ALL LAWFUL: of the first 12 entries, 2 deviations and 1 findings not judged\n")
+                .startsWith("NOT ALL CONFORMANT: of the first 12 entries, 2 deviations and 1 findings not checked\n")
                 .contains("  deviation 3 Jx0Q Activity_Approve completed without its approval\n")
                 .contains("  not-judged 5 decision d7");
         assertThat(some.code).isEqualTo(3);
         assertThat(run(Locale.SIMPLIFIED_CHINESE, "s", "--findings", "l").text)
                 .startsWith("并非全部合规：前 12 条记录中偏离 2 处，未判断 1 处\n");
         Said withoutList = run(Locale.ENGLISH, "s");
-        assertThat(withoutList.text).contains("give it with --findings");
+        assertThat(withoutList.text).contains("pass the list with --findings");
         assertThat(withoutList.code).isEqualTo(3);
     }
 
@@ -80,20 +80,20 @@ class StatementCommandTest {
     @Test
     void ofOneEntryItSaysWhatIsListed() {
         assertThat(run(Locale.ENGLISH, "s", "--findings", "l", "--entry", "9")).satisfies(said -> {
-            assertThat(said.text).contains("Of entry 9 it says:\n  deviation 9 k77 - ended twice\n");
+            assertThat(said.text).contains("Findings for entry 9:\n  deviation 9 k77 - ended twice\n");
             assertThat(said.text).doesNotContain("deviation 3");
             assertThat(said.code).isEqualTo(3);
         });
         assertThat(run(Locale.ENGLISH, "s", "--findings", "l", "--entry", "4")).satisfies(said -> {
-            assertThat(said.text).contains("Of entry 4 it lists nothing.");
+            assertThat(said.text).contains("No findings for entry 4.");
             assertThat(said.code).isZero();
         });
         assertThat(run(Locale.ENGLISH, "lawful", "--entry", "12")).satisfies(said -> {
-            assertThat(said.text).contains("does not speak of entry 12");
+            assertThat(said.text).contains("does not cover entry 12");
             assertThat(said.code).isOne();
         });
         assertThat(run(Locale.ENGLISH, "s", "--entry", "4")).satisfies(said -> {
-            assertThat(said.text).contains("give it with --findings").doesNotContain("lists nothing");
+            assertThat(said.text).contains("pass the list with --findings").doesNotContain("No findings");
             assertThat(said.code).isEqualTo(3);
         });
     }
@@ -130,7 +130,7 @@ class StatementCommandTest {
                 folder.resolve("keys"), "# mine\n\n" + judge.verifierKey().text() + "\nnonsense\n");
         assertThat(run(Locale.ENGLISH, "lawful", "--key-file", "keys").text).contains("see its line 4");
         Files.delete(folder.resolve("data/sealing.policy"));
-        assertThat(run(Locale.ENGLISH, "lawful").text).contains("No judge is trusted yet");
+        assertThat(run(Locale.ENGLISH, "lawful").text).contains("No checker is trusted yet");
         assertThat(run(Locale.ENGLISH, "lawful").code).isEqualTo(2);
     }
 }

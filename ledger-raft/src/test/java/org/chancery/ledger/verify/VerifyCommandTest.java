@@ -95,7 +95,7 @@ class VerifyCommandTest {
         log.store.append(new UUID(8, 1), 3, 20, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
         Files.write(folder.resolve("e.receipt"), log.receipt(20));
         assertThat(run(Locale.ENGLISH, "e.receipt").out)
-                .contains("CERTIFICATE OF ERASURE: what a device", "does not tell which", "in this erasure alone");
+                .contains("CERTIFICATE OF ERASURE: what a device", "does not say which", "in this erasure alone");
         assertThat(run(Locale.CHINA, "e.receipt").out).contains("删除证明：某设备");
     }
 
@@ -199,7 +199,7 @@ class VerifyCommandTest {
                 .contains("Ordered by clerk.example: these are officers you trust");
         said = run(Locale.ENGLISH, "n.receipt", "--keys", "log.keys");
         assertThat(said.code).isZero();
-        assertThat(said.out).contains("Ordered by clerk.example, as it says").contains("--officers");
+        assertThat(said.out).contains("Ordered by clerk.example, according to the entry").contains("--officers");
 
         Files.writeString(folder.resolve("officers.vkey"), log.key.verifierKey().text() + "\n");
         said = run(Locale.ENGLISH, "n.receipt", "--keys", "log.keys", "--officers", "officers.vkey");

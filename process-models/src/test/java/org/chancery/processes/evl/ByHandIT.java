@@ -61,7 +61,7 @@ class ByHandIT {
         try (EngineOffice open = office) {
             assertThat(open.judged())
                     .allMatch(found -> found instanceof Judgement.Deviation deviation
-                            && deviation.reason().contains("was changed by hand"));
+                            && deviation.reason().contains("was changed manually"));
         }
     }
 

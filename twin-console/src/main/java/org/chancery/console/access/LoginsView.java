@@ -137,7 +137,7 @@ public class LoginsView extends Screen implements BeforeEnterObserver {
             row.add(
                     1,
                     person.isEmpty()
-                            ? text(t("logins.nobody"))
+                            ? text(t("logins.unknown-account"))
                             : new Asked(person, asked.failures(), 0).link(names.computeIfAbsent(person, this::name)));
             row.add(new Code(seen.node()));
             rows.row(row.toArray(Component[]::new));

@@ -56,7 +56,7 @@ public class AppliedView extends Screen implements HasUrlParameter<String> {
         add(next(view.definitionId()));
         summary.statutory()
                 .ifPresent(limit -> add(paragraph("hint", t("applied.statutory", time.day(limit, getLocale())))));
-        add(new Paragraph(t("applied.told")), new Paragraph(new Anchor("notices", t("notices.elsewhere"))));
+        add(new Paragraph(t("applied.action-needed")), new Paragraph(new Anchor("notices", t("notices.elsewhere"))));
         RouterLink follow = new RouterLink(t("applied.follow"), CaseView.class, number);
         follow.addClassNames("action", "primary");
         add(follow);

@@ -75,7 +75,7 @@ class IntegrityPanel extends Section {
             return t("audit.node.agrees", size);
         }
         return found.tables().equals(Integrity.Agreement.SOMEWHERE)
-                ? t("audit.node.told", size)
+                ? t("audit.node.recorded-differently", size)
                 : t("audit.node.differs", size, String.join(", ", found.tables()));
     }
 

@@ -55,7 +55,7 @@ class CasePanel extends Panel {
                                         sight.words().service(one))
                                 .fact(sight.t("city.case.started"), sight.clock(one.started()))
                                 .fact(
-                                        sight.t("city.case.stands"),
+                                        sight.t("city.case.current-step"),
                                         new Div(new Div(sight.words().steps(one)), sight.due(one))))
                         .orElseGet(() ->
                                 hint(sight.t(sight.scene().isLive() ? "city.case.closed" : "city.case.not-then"))),

@@ -68,7 +68,7 @@ public class SubstitutionsView extends Screen {
     private Component form() {
         List<String> coverable = with.duties().coverable(SignedIn.actor());
         if (coverable.isEmpty()) {
-            return new Paragraph(t("duties.cover.nobody"));
+            return new Paragraph(t("duties.cover.unavailable"));
         }
         return new CoverForm(
                 with,

@@ -82,7 +82,7 @@ class MappingTable extends Div {
     private Rows rows(List<Mapping> mappings) {
         Rows rows = new Rows(
                 getTranslation("enact.mapping"),
-                Stream.of("migration.stands", "enact.mapping.cases", "migration.becomes", "migration.check")
+                Stream.of("migration.current-step", "enact.mapping.cases", "migration.becomes", "migration.check")
                         .map(this::getTranslation)
                         .toList());
         mappings.forEach(mapping -> rows.row(

@@ -69,7 +69,7 @@ public class PendingProposals extends Section {
                 Stream.of(
                                 "workbench.draft",
                                 "workbench.service",
-                                "workbench.stands",
+                                "workbench.status",
                                 "enact.effective",
                                 "enact.proposer")
                         .map(this::getTranslation)

@@ -96,7 +96,7 @@ class BulkDialog extends HtmlContainer {
                 dryRun.accept(to.value());
             } else {
                 rehearsed = null;
-                show(new Paragraph(words.t(colleagues.isEmpty() ? "inbox.bulk.to.nobody" : "inbox.bulk.to.hint")));
+                show(new Paragraph(words.t(colleagues.isEmpty() ? "inbox.bulk.to.unavailable" : "inbox.bulk.to.hint")));
                 buttons.add(close("inbox.bulk.cancel"));
             }
         };

@@ -124,7 +124,7 @@ public class InterventionView extends Screen implements BeforeEnterObserver {
         if (course.ended()) {
             return;
         }
-        facts.fact(t("intervene.stands"), acts.names(course.tokens()));
+        facts.fact(t("intervene.current-steps"), acts.names(course.tokens()));
         for (Incident incident : course.incidents()) {
             Component retry = incident.source() == Source.MESSAGE
                     ? text(t("incidents.by-itself"))

@@ -51,7 +51,7 @@ class WitnessList extends Div {
                         new Notice(Notice.Kind.PROBLEM, t("ledger.split.title"), t("ledger.split", witness.name()))));
         Rows rows = new Rows(
                 t("ledger.witnesses"),
-                List.of(t("ledger.witness"), t("ledger.cosigned"), t("ledger.cosigned.at"), t("ledger.lawful")));
+                List.of(t("ledger.witness"), t("ledger.cosigned"), t("ledger.cosigned.at"), t("ledger.conformance")));
         for (WitnessStatus witness : all) {
             Optional<Lawfulness> said = statements.stream()
                     .filter(statement -> statement.witness().startsWith(witness.name() + "/"))
@@ -86,9 +86,9 @@ class WitnessList extends Div {
         String at = time.second(said.at(), getLocale());
         Span words = text(
                 deviations + notJudged == 0
-                        ? t("ledger.lawful.all", size, at)
-                        : t("ledger.lawful.but", size, String.valueOf(deviations), String.valueOf(notJudged), at));
-        return new Div(words, new Text(" "), link("lawfulness/" + said.keyId(), "ledger.lawful.note", said));
+                        ? t("ledger.conformance.all", size, at)
+                        : t("ledger.conformance.but", size, String.valueOf(deviations), String.valueOf(notJudged), at));
+        return new Div(words, new Text(" "), link("lawfulness/" + said.keyId(), "ledger.conformance.note", said));
     }
 
     private Anchor link(String address, String words, Lawfulness said) {

@@ -29,7 +29,7 @@ class MappingRows extends Div {
         this.to = to;
         Rows rows = new Rows(
                 getTranslation("migration.step.mapping"),
-                Stream.of("migration.stands", "migration.cases", "migration.becomes", "migration.check")
+                Stream.of("migration.current-step", "migration.cases", "migration.becomes", "migration.check")
                         .map(this::getTranslation)
                         .toList());
         for (Mapping mapping : mappings) {

@@ -130,7 +130,7 @@ public class MigrationView extends Screen implements BeforeEnterObserver {
                 List.of());
         mapping.add(
                 mappings.isEmpty()
-                        ? Workshop.styled(new Div(new Paragraph(t("migration.nobody"))), "empty")
+                        ? Workshop.styled(new Div(new Paragraph(t("migration.no-cases"))), "empty")
                         : new MappingRows(workshop, request, from, to, mappings));
         verdict.add(
                 blocked.isEmpty()

@@ -17,7 +17,7 @@ public record NoticeWords(Texts texts, OfficeTime time) {
     /** What happened, in a line. */
     public String title(Notice notice, Locale locale) {
         String status = texts.getTranslation("status." + notice.status(), locale);
-        return texts.getTranslation("told." + notice.kind(), locale, status);
+        return texts.getTranslation("notification." + notice.kind(), locale, status);
     }
 
     /**
@@ -29,14 +29,14 @@ public record NoticeWords(Texts texts, OfficeTime time) {
     public List<String> sentences(Notice notice, Map<String, String> own, Locale locale) {
         List<String> sentences = new ArrayList<>();
         sentences.add(own.getOrDefault(
-                "notice." + notice.kind(), texts.getTranslation("told." + notice.kind() + ".next", locale)));
+                "notice." + notice.kind(), texts.getTranslation("notification." + notice.kind() + ".next", locale)));
         if (Set.of(Kind.ASKED, Kind.DECIDED, Kind.CLOSED).contains(notice.kind())) {
             Optional.ofNullable(own.get("status." + notice.status())).ifPresent(sentences::add);
         }
-        String by = notice.kind() == Kind.ASKED ? "told.by.you" : "told.by.office";
+        String by = notice.kind() == Kind.ASKED ? "notification.by.you" : "notification.by.office";
         notice.due().ifPresent(due -> sentences.add(texts.getTranslation(by, locale, time.minute(due, locale))));
         if (notice.kind() == Kind.LATE && notice.due().isEmpty()) {
-            sentences.add(texts.getTranslation("told.by.overdue", locale));
+            sentences.add(texts.getTranslation("notification.by.overdue", locale));
         }
         return sentences;
     }

@@ -93,7 +93,7 @@ class CommentList extends Div {
         List<Actor> actors = mentioned.stream().map(Account::actor).toList();
         if (outcome.of(
                 () -> with.papers().commentAbout(SignedIn.actor(), number, typed(), actors, whom.ticked()),
-                getTranslation(names.isEmpty() ? "papers.comment.sent" : "papers.comment.told", names))) {
+                getTranslation(names.isEmpty() ? "papers.comment.sent" : "papers.comment.mentioned", names))) {
             text.setProperty("value", "");
             whom.clear();
             changed.run();

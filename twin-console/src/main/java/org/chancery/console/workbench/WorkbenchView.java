@@ -107,7 +107,7 @@ public class WorkbenchView extends Screen {
     private Rows rows(String caption, List<Draft> some) {
         Rows rows = new Rows(
                 caption,
-                List.of(t("workbench.draft"), t("workbench.service"), t("workbench.stands"), t("workbench.changed")));
+                List.of(t("workbench.draft"), t("workbench.service"), t("workbench.status"), t("workbench.changed")));
         for (Draft draft : some) {
             rows.row(
                     new Anchor(Tab.EDIT.address(draft.id()), draft.title()),

@@ -42,7 +42,7 @@ class OwnCallersOnlyTest {
         }
         MockHttpServletResponse answer = answer(with(request("GET", "/api/cases/1"), "Sec-Fetch-Site", "cross-site"));
         assertThat(answer.getStatus()).isEqualTo(403);
-        assertThat(answer.getContentAsString()).contains("another site").contains("\"foreign\"");
+        assertThat(answer.getContentAsString()).contains("cross-site").contains("\"foreign\"");
         assertThat(answer.getContentType()).startsWith("application/problem+json");
     }
 

@@ -51,7 +51,7 @@ class StepWordsTest {
     void aStatusIsTranslated() {
         Cases.Step step = step("status", Map.of("facts", Map.of("status", "GRANTED_IN_PART")));
         assertThat(words(Locale.ENGLISH).plain(step)).isEqualTo("Status: Granted in part");
-        assertThat(words(Locale.SIMPLIFIED_CHINESE).plain(step)).isEqualTo("状态：部分准予");
+        assertThat(words(Locale.SIMPLIFIED_CHINESE).plain(step)).isEqualTo("状态：部分准予许可");
     }
 
     @Test

@@ -225,7 +225,7 @@ class ClockCasesIT {
                 .contains(
                         "Due by law 2027-01-05 18:00:00",
                         "DOES NOT FOLLOW",
-                        "Days off, as the entries tell them: 2027-01-01")
+                        "Days off, according to the entries: 2027-01-01")
                 .doesNotContain("The recorded deadlines follow");
     }
 

@@ -47,7 +47,7 @@ class ClockWordsTest {
     @Test
     void aSuspendedCaseSaysSoAndNoDateOfItsTask() {
         assertThat(why(Reason.SUSPENDED, "Supply", true))
-                .isEqualTo("The office has suspended the case, and nobody can work on it until it is resumed.");
+                .isEqualTo("The office has suspended the case, so work is stopped until it is resumed.");
     }
 
     private String why(Reason reason, String step, boolean mine) {

@@ -40,14 +40,14 @@ class ManualTest {
         Document page = Jsoup.parse(html);
 
         assertThat(page.select("#steps .name").eachText())
-                .startsWith("Application filed")
+                .startsWith("Application submitted")
                 .containsSubsequence("Ask once for what is missing", "Accepted", "Bank account booking");
         assertThat(page.select("#steps tr:contains(Art 19)").text())
                 .contains("Market Regulation (registrar)", "Form: F", "Target: 8 h", "Due: the promised limit");
         assertThat(page.select("#steps").text()).contains("(if outcome = \"supplement\")", "May be cut short by");
         assertThat(page.select("#law tr").eachText())
                 .anyMatch(row -> row.matches("Social Insurance Law, Art 57 \\d+.*"));
-        assertThat(page.select("#decisions").text()).contains("The first row that fits", "Complete and in due form");
+        assertThat(page.select("#decisions").text()).contains("The first matching row", "Complete and in due form");
         assertThat(page.select("#forms tr:contains(Identity number of the agent)")
                         .text())
                 .contains("Required", "GB 11643", "Personal, encrypted");

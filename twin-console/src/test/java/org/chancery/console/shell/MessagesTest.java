@@ -65,7 +65,7 @@ class MessagesTest {
         Stream.of(
                         keys("status.", Cases.Status.values()),
                         keys("role.", Actor.Role.values()),
-                        keys("told.", Notices.Kind.values()),
+                        keys("notification.", Notices.Kind.values()),
                         keys("delivery.", Notices.Delivery.values()),
                         keys("grade.", Ratings.Grade.values()),
                         keys("exclusion.", Ratings.Exclusion.values()),

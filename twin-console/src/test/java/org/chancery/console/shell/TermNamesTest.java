@@ -54,7 +54,7 @@ class TermNamesTest {
     @Test
     void aModelWithoutTextsIsReadItself() {
         assertThat(said(Locale.ENGLISH, "wrong-flow", Map.of("taken", "f-1", "expected", "f-2")))
-                .isEqualTo("From ‘Decide & register’ the case took the way from ‘Decide & register’ to ‘发照’;"
+                .isEqualTo("From ‘Decide & register’ the case took the flow from ‘Decide & register’ to ‘发照’;"
                         + " the facts lead to ‘否’.");
         assertThat(said(Locale.SIMPLIFIED_CHINESE, "skipped", Map.of("skipped", "issue, unheard-of")))
                 .contains("“发照”、unheard-of");
@@ -63,7 +63,7 @@ class TermNamesTest {
     @Test
     void whatNoModelIsKnownForStaysAsItIs() {
         assertThat(said(Locale.ENGLISH, "", "skipped", Map.of("skipped", "issue")))
-                .isEqualTo("register was begun although issue before it had not been done.");
+                .isEqualTo("register was started although issue before it had not been done.");
     }
 
     @Test
@@ -77,7 +77,7 @@ class TermNamesTest {
         assertThat(said(Locale.ENGLISH, "other-holder", colleagues))
                 .contains("a clerk of Market Regulation (registrar), although another clerk of Market Regulation");
         assertThat(said(Locale.ENGLISH, "other-holder", Map.of("actor", "k1", "holder", "k2", "actorOrg", "public")))
-                .contains("by somebody not named here, although");
+                .contains("by someone not named here, although");
         Wording wording = new FindingWords(Locale.ENGLISH)
                 .of("other-holder", "register", details)
                 .orElseThrow();
@@ -112,13 +112,13 @@ class TermNamesTest {
                 .isEqualTo("第 7 条记录在“核准登记”处的偏离（跳过步骤）已登记：审计局审计员写明理由，税务局管理员确认。理由：x");
         assertThat(said(Locale.ENGLISH, "deviation-recorded", details))
                 .contains(
-                        "(step skipped) is recorded: Auditor of Audit Office gave the ground, Administrator of Taxation");
+                        "(step skipped) is recorded: Auditor of Audit Office gave the reason, Administrator of Taxation");
         assertThat(said(
                         Locale.ENGLISH,
                         "deviation-proposed",
                         Map.of("of", "7", "what", "k", "organisation", "audit", "role", "AUDITOR", "ground", "x")))
                 .isEqualTo("For the deviation of entry 7 at ‘Decide & register’ (k), Audit Office (Auditor)"
-                        + " has given a ground: x");
+                        + " has given a reason: x");
     }
 
     /** What turns the direction of writing, or has no width, stands as its code. */

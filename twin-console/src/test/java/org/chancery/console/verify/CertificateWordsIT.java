@@ -31,40 +31,40 @@ class CertificateWordsIT {
     private static final Map<String, List<String>> RECORDED = Map.of(
             "en",
             List.of(
-                    "Sealed since 24 November 2026 at 09:02:08",
+                    "Certified on 24 November 2026 at 09:02:08",
                     "2 of the 2 witnesses of the policy",
-                    "court: deviated from its model (开办企业, version 3), first at entry 7, step 3; two persons recorded",
-                    "‘核准登记’ was completed by a clerk of Taxation, although a clerk of Market Regulation (registrar) held it.",
-                    "is recorded: Administrator of Market Regulation (registrar) gave the ground, Auditor of Market"
+                    "court: deviated from its model (开办企业, version 3), first at entry 7, step 3; two people recorded",
+                    "‘核准登记’ was completed by a clerk of Taxation, although it was assigned to a clerk of Market Regulation (registrar).",
+                    "is recorded: Administrator of Market Regulation (registrar) gave the reason, Auditor of Market"
                             + " Regulation (registrar) confirmed it.",
                     "Deviation · entry 7, step 3 · ‘核准登记’",
                     "This holds if the witnesses named below, as this address names them, are those whom you trust.",
-                    "From the sealing policy of this address."),
+                    "From the certification policy of this address."),
             "zh-CN",
             List.of(
-                    "已封存，自 2026年11月24日 中国标准时间 09:02:08",
-                    "策略所列 2 个见证方中，2 个证明案件合规",
+                    "已存证，自 2026年11月24日 中国标准时间 09:02:08",
+                    "策略所列 2 个见证方中，2 个证明办件合规",
                     "court：偏离模型（开办企业，第 3 版），首次在第 7 条第 3 步；每项偏离均由两人登记",
                     "“核准登记”由税务局的一名工作人员完成，而领取人是市场监管局（登记机关）的一名工作人员。",
                     "偏离（由领取人以外的人完成）已登记：市场监管局（登记机关）管理员写明理由，市场监管局（登记机关）审计员确认。",
                     "偏离 · 第 7 条第 3 步 · “核准登记”",
                     "前提是下方由本网址所列的见证方是您所信任的。",
-                    "取自本网址的封存策略"));
+                    "取自本网址的存证策略"));
 
     private static final Map<String, List<String>> ERASED = Map.of(
             "en",
             List.of(
                     "Certificate of erasure",
-                    "Of the case c-1, personal details were erased for ever on 24 November 2026 at 09:00:00",
+                    "Of the case c-1, personal details were permanently erased on 24 November 2026 at 09:00:00",
                     "Keys destroyed: applicant.",
-                    "Ground: the person asked for it",
+                    "Reason: the person asked for it",
                     "Requested by k1, confirmed by k2",
                     "Servers that had destroyed their copies: voter-1, voter-2",
-                    "Servers that had yet to, because they were away or slow: voter-3."),
+                    "Servers that had not yet done so, because they were offline or slow: voter-3."),
             "zh-CN",
             List.of(
                     "删除证明",
-                    "案件 c-1 的个人信息已于 2026年11月24日",
+                    "办件 c-1 的个人信息已于 2026年11月24日",
                     "已销毁的密钥：applicant",
                     "事由：本人请求",
                     "voter-1, voter-2",
@@ -149,7 +149,7 @@ class CertificateWordsIT {
         try (Page page = screen("en")) {
             assertThat(answer(page, "deviated.certificate", judges.both("deviated")))
                     .contains(
-                            "Not sealed",
+                            "Not certified",
                             "0 of the 2 witnesses",
                             "deviated from its model (开办企业, version 3), first at entry 7");
             String recorded = new String(judges.both("recorded"), StandardCharsets.UTF_8);
@@ -169,7 +169,7 @@ class CertificateWordsIT {
                     .contains("This is not a certificate of a case");
             GenuineCertificates thieves = new GenuineCertificates(stranger);
             assertThat(answer(page, "foreign.certificate", thieves.both("followed")))
-                    .contains("Signer unknown", "none of the witnesses");
+                    .contains("Signer unknown", "is not a witness in");
         }
     }
 
@@ -182,7 +182,7 @@ class CertificateWordsIT {
             String told = answer(page, "spoofing.certificate", spoofing);
             assertThat(told)
                     .contains(
-                            language.equals("en") ? "Not sealed" : "未封存",
+                            language.equals("en") ? "Not certified" : "未存证",
                             "{1}valid\\u202edilav\\u200b",
                             "\\u2066Sealed")
                     .contains(language.equals("en") ? "30 more are not shown" : "另有 30 项")
@@ -205,7 +205,7 @@ class CertificateWordsIT {
     void anAnswerStandsUnderTheNameOfItsOwnFile() throws Exception {
         try (Page page = screen("en")) {
             assertThat(answer(page, "first.certificate", judges.both("followed")))
-                    .contains("Sealed since");
+                    .contains("Certified on");
             String told = (String) page.evaluate("""
                     async () => {
                       const check = document.querySelector('chancery-receipt-check');
@@ -222,7 +222,7 @@ class CertificateWordsIT {
                     }""");
             assertThat(told)
                     .contains("File: second.receipt", "This is not a receipt")
-                    .doesNotContain("Sealed");
+                    .doesNotContain("Certified");
         }
     }
 
@@ -234,13 +234,13 @@ class CertificateWordsIT {
         try (Page page = screen("en")) {
             assertThat(answer(page, "one.certificate", judges.both("followed"), other, keys))
                     .contains(
-                            "Sealed since",
+                            "Certified on",
                             "Choose these by themselves: other.certificate",
                             "Taken into account: my.policy")
-                    .contains("whoever gave you the policy may have made it up")
+                    .contains("the person who gave you the policy may have made it up")
                     .doesNotContain("themselves: other.certificate, my.policy");
             assertThat(page.locator("[aria-live]").innerText())
-                    .startsWith("Sealed since")
+                    .startsWith("Certified on")
                     .doesNotContain("my.policy");
         }
     }
@@ -252,7 +252,7 @@ class CertificateWordsIT {
                 Files.writeString(stranger.resolve("own.policy"), own.policy().text());
         try (Page page = screen("en")) {
             assertThat(answer(page, "own.certificate", own.both("followed"), policy))
-                    .contains("Sealed since", "From the sealing policy that you chose as a file.");
+                    .contains("Certified on", "From the certification policy that you chose as a file.");
             page.locator(".key-box summary").click();
             page.locator("#sealing-policy").fill(judges.policy().text());
             page.locator("#sealing-policy").blur();

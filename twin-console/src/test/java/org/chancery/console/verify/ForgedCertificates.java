@@ -238,7 +238,7 @@ final class ForgedCertificates {
                 json("followed", 9).replace("\"last\":9", "\"last\":9e0"),
                 json("followed", 9).replace("\"size\":12", "\"size\":1000000000000000000"),
                 json("followed", 9).replace("\"first\":5", "\"first\":" + "[".repeat(34) + "]".repeat(34)),
-                json("deviated", 9).replace("held it", "held \\ud800 it"),
+                json("deviated", 9).replace("it was assigned to", "held \\ud800 it"),
                 "[]",
                 "null",
                 "{")) {

@@ -28,14 +28,14 @@ final class GenuineCertificates {
     static final String DEVIATION =
             "{\"code\":\"other-holder\",\"details\":{\"actor\":\"c29tZWJvZHk\",\"actorOrg\":\"tax\","
                     + "\"holder\":\"aG9sZGVy\",\"holderOrg\":\"amr\"},\"element\":\"register\",\"leaf\":7,"
-                    + "\"reason\":\"register was completed by c29tZWJvZHk, although aG9sZGVy held it.\",\"step\":2}";
+                    + "\"reason\":\"register was completed by c29tZWJvZHk, although it was assigned to aG9sZGVy.\",\"step\":2}";
 
     /** Two persons recorded it. */
     static final String RECORDING = "{\"code\":\"deviation-recorded\",\"details\":{\"confirmer\":\"amr AUDITOR\","
             + "\"ground\":\"The colleague was ill.\",\"mark\":\"0wE9fD2VWZ6dYcDPvXk594SmtonFkSeCJ8aVZw49VGg\",\"of\":\"7\",\"proposal\":\"8\","
             + "\"proposer\":\"amr ADMINISTRATOR\",\"what\":\"other-holder\"},\"element\":\"register\",\"leaf\":9,"
-            + "\"reason\":\"The deviation of entry 7 at register (other-holder) is recorded: amr ADMINISTRATOR gave the ground,"
-            + " amr AUDITOR confirmed it. Ground: The colleague was ill.\",\"step\":0}";
+            + "\"reason\":\"The deviation of entry 7 at register (other-holder) is recorded: amr ADMINISTRATOR gave the reason,"
+            + " amr AUDITOR confirmed it. Reason: The colleague was ill.\",\"step\":0}";
 
     final SigningKey court;
     final SigningKey audit;

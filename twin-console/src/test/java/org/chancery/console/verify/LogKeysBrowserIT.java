@@ -308,7 +308,7 @@ class LogKeysBrowserIT {
             page.locator("#receipt-file").setInputFiles(file);
             page.locator("[data-verdict=" + verdict + "]").waitFor();
             if (verdict.equals("problem")) {
-                page.getByText("Nothing is said without them").waitFor();
+                page.getByText("Nothing can be verified without them").waitFor();
             }
         }
     }

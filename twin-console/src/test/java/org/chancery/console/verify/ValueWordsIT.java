@@ -119,7 +119,7 @@ class ValueWordsIT {
                     .containsAllEntriesOf(language.equals("en") ? ENGLISH : CHINESE)
                     .containsEntry("legalRepId", "650102199003074516");
             assertThat(rows(page.locator("dl.facts").first()))
-                    .containsEntry(language.equals("en") ? "Status" : "状态", language.equals("en") ? "Granted" : "准予")
+                    .containsEntry(language.equals("en") ? "Status" : "状态", language.equals("en") ? "Granted" : "准予许可")
                     .containsEntry(
                             language.equals("en") ? "Recorded at" : "记录时间",
                             language.equals("en")
