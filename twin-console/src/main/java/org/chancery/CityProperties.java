@@ -23,7 +23,7 @@ public record CityProperties(
 
     public CityProperties {
         if (sensors < 0 || sensors > 100_000) {
-            throw new IllegalArgumentException("chancery.city.sensors is from 0 to 100,000");
+            throw new IllegalArgumentException("chancery.city.sensors must be between 0 and 100,000");
         }
     }
 }

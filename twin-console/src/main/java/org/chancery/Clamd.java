@@ -72,7 +72,7 @@ record Clamd(String host, int port, Duration patience) implements VirusScanner {
         StringBuilder answer = new StringBuilder();
         for (int next = in.read(); next != 0; next = in.read()) {
             if (next < 0 || answer.length() == LONGEST_ANSWER) {
-                throw new IOException("clamd's answer has no end");
+                throw new IOException("unterminated response from clamd");
             }
             answer.append((char) next);
         }

@@ -69,9 +69,9 @@ public final class ClusterCommand {
         String kind = environment.getOrDefault("CHANCERY_DATABASE_KIND", "h2");
         if (!kind.equalsIgnoreCase("h2")) {
             throw new IllegalArgumentException("The settings name one database (CHANCERY_DATABASE_KIND=" + kind
-                    + "), and each node needs its own. Nothing was started. Leave these settings out, so that each node keeps"
-                    + " its rows in its folder; or start the nodes one by one with './chancery run --data …/node-N', each"
-                    + " with a CHANCERY_DATABASE_URL of its own");
+                    + "), but each node needs its own. Nothing was started. Remove these settings, so that each node stores"
+                    + " its data in its directory; or start the nodes one by one with './chancery run --data …/node-N', each"
+                    + " with its own CHANCERY_DATABASE_URL");
         }
     }
 
@@ -81,8 +81,8 @@ public final class ClusterCommand {
         if (!port.equals("0") && !Boolean.parseBoolean(environment.get("CHANCERY_CITY_BROKER_EXTERNAL"))) {
             throw new IllegalArgumentException(
                     "The settings name one port for devices (CHANCERY_CITY_BROKER_PORT=" + port
-                            + "), and each node needs its own. Nothing was started. Leave it out, so that each takes a free one;"
-                            + " or start the nodes one by one with './chancery run --data …/node-N', each with a port of its own");
+                            + "), but each node needs its own. Nothing was started. Remove it, so that each node picks a free port;"
+                            + " or start the nodes one by one with './chancery run --data …/node-N', each with its own port");
         }
     }
 
@@ -108,8 +108,8 @@ public final class ClusterCommand {
         processes.forEach(NodeProcess::start);
         processes.forEach(NodeProcess::awaitReady);
         out.printf(
-                "%n%d nodes are ready. Any one of them may die at any time: the others go on, and it is started again.%n%n"
-                        + "  Console      http://localhost:%d/   (a node that lives; each also has its own port)%n"
+                "%n%d nodes are ready. If one fails, the others keep running and it is restarted.%n%n"
+                        + "  Console      http://localhost:%d/   (load balancer; each node also has its own port)%n"
                         + "  Data folder  %s%n%nStop with Ctrl-C.%n",
                 nodes, port, folder);
         out.flush();
@@ -118,9 +118,9 @@ public final class ClusterCommand {
     private void requireWhole() {
         boolean whole = IntStream.rangeClosed(1, nodes).allMatch(i -> Cluster.isNode(node(i)));
         if (!whole || Files.exists(node(nodes + 1))) {
-            throw new IllegalArgumentException("What is in " + folder + " is no cluster of " + nodes
-                    + " nodes: it has another number of them, or its founding was broken off. Nothing was started; name the"
-                    + " right number, or another folder with --data");
+            throw new IllegalArgumentException("The directory " + folder + " does not hold a cluster of " + nodes
+                    + " nodes: the node count differs, or its setup was interrupted. Nothing was started; specify the"
+                    + " correct count, or another directory with --data");
         }
     }
 

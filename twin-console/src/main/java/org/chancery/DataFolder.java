@@ -32,7 +32,7 @@ public final class DataFolder implements AutoCloseable {
         private static final long serialVersionUID = 1;
 
         InUse(Path folder) {
-            super("The data folder " + folder + " is in use by another process; stop that one or choose another with"
+            super("The data directory " + folder + " is in use by another process; stop that one or choose another with"
                     + " --data.");
         }
     }
@@ -47,7 +47,7 @@ public final class DataFolder implements AutoCloseable {
         }
 
         private Unusable(Path folder, String why, Throwable cause) {
-            super("The data folder " + folder + " cannot be used: " + why + ". Nothing was started or changed.", cause);
+            super("The data directory " + folder + " cannot be used: " + why + ". Nothing was started or changed.", cause);
         }
     }
 
@@ -100,7 +100,7 @@ public final class DataFolder implements AutoCloseable {
         if (!open.isEmpty()) {
             throw new Unusable(
                     path,
-                    "other people on this machine may enter it or change it, and it holds keys; close it with 'chmod 700 "
+                    "it holds keys, but other users on this machine can access or change it; run 'chmod 700 "
                             + path + "' and start again",
                     null);
         }
@@ -114,10 +114,10 @@ public final class DataFolder implements AutoCloseable {
         return switch (failure) {
             case AccessDeniedException denied ->
                 "this user may not read or write " + denied.getFile()
-                        + "; give it the right, or choose another folder with --data";
-            case FileAlreadyExistsException taken -> taken.getFile() + " is not a folder; choose another with --data";
-            case NotDirectoryException file -> file.getFile() + " is not a folder; choose another with --data";
-            default -> failure.getMessage() + "; mend it, or choose another folder with --data";
+                        + "; grant access, or choose another directory with --data";
+            case FileAlreadyExistsException taken -> taken.getFile() + " is not a directory; choose another with --data";
+            case NotDirectoryException file -> file.getFile() + " is not a directory; choose another with --data";
+            default -> failure.getMessage() + "; fix this, or choose another directory with --data";
         };
     }
 

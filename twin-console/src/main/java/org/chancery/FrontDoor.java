@@ -106,7 +106,7 @@ final class FrontDoor implements AutoCloseable {
                 Socket client = door.accept();
                 Thread.ofVirtual().start(() -> lead(client));
             } catch (IOException e) {
-                LOG.debug("No connection could be taken", e);
+                LOG.debug("Failed to accept a connection", e);
                 LockSupport.parkNanos(AGAIN_NANOS); // too many open files, say
             }
         }
@@ -122,7 +122,7 @@ final class FrontDoor implements AutoCloseable {
             back.join();
             connections.remove(node);
         } catch (IOException | InterruptedException e) {
-            LOG.debug("No node took a connection", e);
+            LOG.debug("No node accepted the connection", e);
         }
     }
 
@@ -146,7 +146,7 @@ final class FrontDoor implements AutoCloseable {
                 node.close();
             }
         }
-        throw new IOException("no node answers");
+        throw new IOException("no node is reachable");
     }
 
     private static void pour(Socket from, Socket to) {
@@ -164,7 +164,7 @@ final class FrontDoor implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("closed already", e);
+            LOG.debug("Already closed", e);
         }
     }
 
@@ -173,7 +173,7 @@ final class FrontDoor implements AutoCloseable {
         try {
             door.close();
         } catch (IOException e) {
-            LOG.debug("closed already", e);
+            LOG.debug("Already closed", e);
         }
     }
 }

@@ -31,7 +31,7 @@ final class KeptCity implements ApplicationListener<ApplicationEnvironmentPrepar
 
         private NotReal() {
             super(
-                    "A simulated city is for demonstrations: its made-up readings and cases would stay in a real ledger for"
+                    "A simulated city is for demonstrations: its readings and cases would stay in a production ledger for"
                             + " ever. Nothing was started or changed. Leave out --city (chancery.city.simulated) and set"
                             + " chancery.city.enabled alone for real devices, or start with the demo profile.");
         }

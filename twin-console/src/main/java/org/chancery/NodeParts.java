@@ -108,7 +108,7 @@ class NodeParts {
 
         private NoRoom(Path folder, DiskSpace disk) {
             super("The disk of " + folder + " is nearly full: " + disk.words()
-                    + ". Nothing was started; make room, name another folder with --data, or lower the floor"
+                    + ". Nothing was started; free some space, choose another directory with --data, or lower the limit"
                     + " (CHANCERY_DISKFLOOR).");
         }
     }
@@ -195,7 +195,7 @@ class NodeParts {
         LegalClock legal = new LegalClock(calendar, properties.zone(), LegalClock.CLOSING);
         if (legal.day(clock.instant()).plusDays(CALENDAR_NOTICE_DAYS).isAfter(calendar.last())) {
             LOG.warn(
-                    "The calendars end on {}. What needs a deadline beyond it is refused, new applications among it:"
+                    "The calendars end on {}. Commands that need a later deadline, including new applications, are rejected:"
                             + " add the next year's file (OPERATING, deadlines) and restart",
                     calendar.last());
         }
@@ -336,10 +336,10 @@ class NodeParts {
         private BadPasswordFile(Path file, Exception cause) {
             super(
                     (file.toString().isEmpty()
-                                    ? "No file is named that holds the database password"
+                                    ? "No database password file is configured"
                                     : "The database password cannot be read from " + file.toAbsolutePath() + " ("
                                             + reason(cause) + ")")
-                            + ". No database was opened; name a readable file by CHANCERY_DATABASE_PASSWORDFILE, or set"
+                            + ". No database was opened; set CHANCERY_DATABASE_PASSWORDFILE to a readable file, or set"
                             + " CHANCERY_DATABASE_PASSWORD, and start again.",
                     cause);
         }

@@ -58,7 +58,7 @@ final class NodeProcess implements AutoCloseable {
                 tell(process);
                 int code = process.waitFor();
                 if (!closed) {
-                    out.println(name + " | ended with " + code + "; it is started again in " + AGAIN_SECONDS + " s");
+                    out.println(name + " | exited with " + code + "; restarting in " + AGAIN_SECONDS + " s");
                     TimeUnit.SECONDS.sleep(AGAIN_SECONDS);
                 }
             } catch (IOException e) {

@@ -42,7 +42,7 @@ record OwnConsole(String scheme, Supplier<String> address, HttpClient client) {
                     address,
                     HttpClient.newBuilder().sslContext(context).build());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has TLS", e);
+            throw new IllegalStateException("TLS is not available", e);
         }
     }
 
@@ -63,7 +63,7 @@ record OwnConsole(String scheme, Supplier<String> address, HttpClient client) {
         private void check(X509Certificate[] chain) throws CertificateException {
             try {
                 if (own.get().getCertificateAlias(chain[0]) == null) {
-                    throw new CertificateException("who answers at this node's own address is not this node");
+                    throw new CertificateException("the server at this node's address presented a different certificate");
                 }
             } catch (GeneralSecurityException e) {
                 throw new CertificateException(e);
@@ -89,7 +89,7 @@ record OwnConsole(String scheme, Supplier<String> address, HttpClient client) {
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-            throw new CertificateException("nobody is served here");
+            throw new CertificateException("client certificates are not supported");
         }
 
         @Override

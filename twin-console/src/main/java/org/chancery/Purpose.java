@@ -55,16 +55,16 @@ enum Purpose {
                     .ifPresent(real -> refuseDemo(
                             folder,
                             "its accounts.json holds accounts of real people ('" + real
-                                    + "' is not marked as one of the demo's)"));
+                                    + "' is not marked as a demo account)"));
         }
         if (found != wanted) {
             if (wanted == DEMO) {
-                refuseDemo(folder, "it was begun without the demo profile");
+                refuseDemo(folder, "it was created without the demo profile");
             }
             throw new Mixed(
-                    "The data folder " + folder
-                            + " was begun as a demonstration, in which everybody could act as anybody.",
-                    "Choose another folder with --data, or start it as the demonstration it is (profile demo).");
+                    "The data directory " + folder
+                            + " was created in demo mode, in which anyone could sign in as any user.",
+                    "Choose another directory with --data, or start it with the demo profile.");
         }
         if (marked.isEmpty()) {
             write(folder, wanted);
@@ -80,9 +80,9 @@ enum Purpose {
 
     private static void refuseDemo(Path folder, String why) {
         throw new Mixed(
-                "The demo profile, which is what 'run' starts by itself, lets everybody in with a published password, and "
-                        + folder + " is no demonstration: " + why + ".",
-                "Start it with SPRING_PROFILES_ACTIVE=prod, or choose another folder with --data.");
+                "The demo profile, the default for 'run', lets anyone sign in with a published password, and "
+                        + folder + " is not a demo directory: " + why + ".",
+                "Start it with SPRING_PROFILES_ACTIVE=prod, or choose another directory with --data.");
     }
 
     private static Optional<Purpose> read(Path folder) {
@@ -96,8 +96,8 @@ enum Purpose {
                     .filter(purpose -> purpose.word().equals(word))
                     .findFirst()
                     .orElseThrow(() -> new Mixed(
-                            file + " does not say what the folder is for.",
-                            "It holds one word, 'demo' or 'production': write the right one and start again.")));
+                            file + " does not contain a valid mode.",
+                            "It must contain 'demo' or 'production': correct it and start again.")));
         } catch (IOException e) {
             throw new DataFolder.Unusable(folder, e);
         }

@@ -115,13 +115,13 @@ final class RestRelay implements Filter {
                 return JSON.readValue(answer.get(SILENCE.toMillis(), TimeUnit.MILLISECONDS), Reply.class);
             } catch (TimeoutException silent) {
                 if (!leads) {
-                    return lost(leader + " leads no more");
+                    return lost(leader + " is no longer the leader");
                 }
             } catch (ExecutionException failed) {
                 return lost(failed.getCause().getMessage());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                return lost("this node stops");
+                return lost("this node is stopping");
             }
         }
     }
@@ -132,7 +132,7 @@ final class RestRelay implements Filter {
                 "type", "UnknownOutcome",
                 "reason", "unknown-outcome",
                 "message",
-                        "The leading node did not answer. Whether the call took effect is not known: look before you"
+                        "The leader did not respond. It is not known whether the call took effect: check before you"
                                 + " repeat it, or repeat it with the same Idempotency-Key. (" + why + ")");
         return new Reply(504, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
     }
@@ -155,7 +155,7 @@ final class RestRelay implements Filter {
             return new Reply(
                     response.statusCode(), headers, json ? relinked(response.body(), own, call) : response.body());
         } catch (IOException e) {
-            throw new IllegalStateException("this node's own address does not answer", e);
+            throw new IllegalStateException("this node's own endpoint did not respond", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);

@@ -58,12 +58,12 @@ final class StartFailure {
     private static String badSetting(BindException setting) {
         ConfigurationProperty property = setting.getProperty();
         String where = property == null || property.getOrigin() == null ? "" : " (" + property.getOrigin() + ")";
-        return "The setting " + setting.getName() + " has a value that cannot be used" + where
+        return "The setting " + setting.getName() + " has an invalid value" + where
                 + ". Nothing was started; correct it and start again.";
     }
 
     private static String portInUse(int port) {
-        return "Port " + port + " is in use; stop what listens there or choose another with --port.";
+        return "Port " + port + " is in use; stop the process that uses it or choose another with --port.";
     }
 
     /** The demo would be open to other machines. */
@@ -127,7 +127,7 @@ final class StartFailure {
                                 ? new InetSocketAddress(port)
                                 : new InetSocketAddress(InetAddress.getByName(address), port));
             } catch (UnknownHostException unknown) {
-                throw new BadPort("The address " + address + " (server.address) is not one of this machine's.");
+                throw new BadPort("The address " + address + " (server.address) does not belong to this machine.");
             } catch (java.net.BindException refused) {
                 String why = String.valueOf(refused.getMessage()).toLowerCase(Locale.ROOT);
                 if (why.contains("permission")) {
@@ -135,11 +135,11 @@ final class StartFailure {
                             "This user may not listen on port " + port + "; choose one above 1023 with --port.");
                 }
                 if (why.contains("assign")) {
-                    throw new BadPort("The address " + address + " (server.address) is not one of this machine's.");
+                    throw new BadPort("The address " + address + " (server.address) does not belong to this machine.");
                 }
                 throw new PortInUseException(port, refused);
             } catch (IOException failed) {
-                throw new BadPort("Port " + port + " cannot be listened on: " + failed.getMessage() + ".");
+                throw new BadPort("Port " + port + " cannot be opened: " + failed.getMessage() + ".");
             }
         }
 

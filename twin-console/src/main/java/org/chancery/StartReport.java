@@ -25,7 +25,7 @@ class StartReport {
     static final String LOG_ONLY = "as a log-only node";
 
     private static final Logger LOG = LoggerFactory.getLogger(StartReport.class);
-    private static final String FAREWELL = "Chancery stops; everything acknowledged is kept.";
+    private static final String FAREWELL = "Chancery is stopping; all acknowledged changes are saved.";
 
     private final Environment environment;
     private final ChanceryProperties properties;
@@ -72,7 +72,7 @@ class StartReport {
                     DemoAccounts.ALL.stream().map(DemoAccounts.Demo::username).collect(Collectors.joining(", "));
             out.printf("%n  Demo accounts, all with the password %s:%n  %s%n", DemoAccounts.PASSWORD, names);
         }
-        out.printf("%nStop with Ctrl-C; start again with the same data folder and it goes on where it was.%n");
+        out.printf("%nStop with Ctrl-C. To resume, start again with the same data directory.%n");
         out.flush();
     }
 

@@ -84,7 +84,7 @@ class KeysCommandIT {
         assertThat(noLine.code).isEqualTo(2);
         assertThat(noLine.err).contains("The key was not changed").contains("chancery.signatures.further");
         Said noToken = run(Locale.ENGLISH, "rotate", "--line", "p-256", "--label", "log-2", "--as", clerk);
-        assertThat(noToken.err).contains("The key was not changed").contains("no token is named");
+        assertThat(noToken.err).contains("The key was not changed").contains("no token is configured");
 
         String sm2 = "--chancery.signatures.further=sm2";
         Said begun = run(Locale.ENGLISH, "begin", "--line", "sm2", "--as", clerk, sm2);

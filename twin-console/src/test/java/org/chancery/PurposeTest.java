@@ -58,7 +58,7 @@ class PurposeTest {
     @Test
     void aFolderBegunForRealIsNoDemoEvenBeforeItHasAccounts() throws Exception {
         open("prod");
-        assertThat(refusal("demo")).contains("begun without the demo profile", "--data");
+        assertThat(refusal("demo")).contains("created without the demo profile", "--data");
         assertThat(data.resolve("accounts.json")).doesNotExist();
         open("other");
     }
@@ -66,11 +66,11 @@ class PurposeTest {
     @Test
     void aDemonstrationIsNotGoneOnWithForReal() throws Exception {
         open("demo");
-        assertThat(refusal("prod")).contains("begun as a demonstration", "--data");
+        assertThat(refusal("prod")).contains("created in demo mode", "--data");
 
         Files.delete(data.resolve("purpose"));
         new Accounts(data).put(List.of(account("founder", true)));
-        assertThat(refusal("prod")).contains("begun as a demonstration");
+        assertThat(refusal("prod")).contains("created in demo mode");
         open("demo");
     }
 

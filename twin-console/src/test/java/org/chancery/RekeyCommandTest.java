@@ -99,6 +99,6 @@ class RekeyCommandTest {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
         Said said = run(Locale.ENGLISH, folder.toString());
         assertThat(said.code).isEqualTo(RekeyCommand.UNCHANGED);
-        assertThat(said.err).startsWith("chancery: The data folder").hasLineCount(1);
+        assertThat(said.err).startsWith("chancery: The data directory").hasLineCount(1);
     }
 }

@@ -116,7 +116,7 @@ class RestRelayTest {
         OwnConsole mistaken = OwnConsole.overTls(() -> another, this::address);
         assertThatThrownBy(() -> mistaken.client()
                         .send(HttpRequest.newBuilder(mistaken.at("/")).build(), HttpResponse.BodyHandlers.discarding()))
-                .hasMessageContaining("is not this node");
+                .hasMessageContaining("presented a different certificate");
     }
 
     private KeyStore key(String name) throws Exception {
@@ -206,7 +206,7 @@ class RestRelayTest {
 
         goesOn.cancel(true);
         assertThat(answer.getStatus()).isEqualTo(504);
-        assertThat(answer.getContentAsString()).contains("voter-1 leads no more");
+        assertThat(answer.getContentAsString()).contains("voter-1 is no longer the leader");
     }
 
     private MockHttpServletResponse post(Shards shards, Members members, String path) throws Exception {

@@ -65,7 +65,7 @@ class StartLinesTest {
     void aPasswordFileThatCannotBeReadIsNamed() throws Exception {
         Path missing = home.resolve("password");
         assertThat(password(missing.toString())).contains(missing.toString(), "no such file", "PASSWORDFILE");
-        assertThat(password("")).contains("No file is named");
+        assertThat(password("")).contains("No database password file is configured");
         Files.write(missing, new byte[] {(byte) 0xFF, (byte) 0xFE});
         assertThat(password(missing.toString())).contains(missing.toString(), "UTF-8");
     }
@@ -78,7 +78,7 @@ class StartLinesTest {
             "chancery.database.url", "jdbc:postgresql://db/one?user=x&password=geheim"
         };
         assertThat(line(() -> NodeParts.database(properties(secret))))
-                .contains("must not hold a password")
+                .contains("must not contain a password")
                 .doesNotContain("geheim");
         assertThat(properties(secret).database().toString().replace(secret[5], ""))
                 .doesNotContain("geheim");
@@ -99,7 +99,7 @@ class StartLinesTest {
     @Test
     void aDataFolderThatCannotBeMadeIsNamed() throws Exception {
         Path file = Files.createFile(home.resolve("file"));
-        assertThat(line(() -> DataFolder.take(file))).contains(file.toString(), "not a folder", "--data");
+        assertThat(line(() -> DataFolder.take(file))).contains(file.toString(), "not a directory", "--data");
         assertThat(line(() -> DataFolder.take(file.resolve("data")))).contains(file.toString(), "--data");
     }
 

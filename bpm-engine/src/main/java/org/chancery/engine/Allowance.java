@@ -16,7 +16,7 @@ public record Allowance(long bytesPerYear, int draftsPerHour, int commentsPerHou
     /** @throws IllegalArgumentException if it allows nothing */
     public Allowance {
         if (bytesPerYear < 1 || draftsPerHour < 1 || commentsPerHour < 1) {
-            throw new IllegalArgumentException("one person must be allowed at least 1 byte, draft and comment");
+            throw new IllegalArgumentException("the quota must allow at least 1 byte, draft and comment");
         }
     }
 }

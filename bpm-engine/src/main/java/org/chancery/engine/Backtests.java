@@ -55,7 +55,7 @@ public interface Backtests {
 
         public Order {
             if (most < 1 || most > MOST_CASES) {
-                throw new IllegalArgumentException("a backtest of " + most + " cases");
+                throw new IllegalArgumentException("invalid backtest size: " + most + " cases");
             }
         }
     }

@@ -40,7 +40,7 @@ public final class Bulk {
         public Request {
             tasks = Set.copyOf(tasks);
             if (to.isEmpty() == (act == Act.REASSIGN)) {
-                throw new IllegalArgumentException("a reassignment names somebody, and no other act does");
+                throw new IllegalArgumentException("an assignee is required for a reassignment and not allowed for other actions");
             }
         }
     }

@@ -24,8 +24,8 @@ public record DocumentRules(
     public DocumentRules {
         types = Set.copyOf(types);
         if (largest < 1 || largest > LARGEST || perCase < 1 || types.isEmpty()) {
-            throw new IllegalArgumentException("documents need a largest size of 1 to " + LARGEST
-                    + " bytes, a number per case of at least 1, and at least one type");
+            throw new IllegalArgumentException("the document policy needs a maximum size of 1 to " + LARGEST
+                    + " bytes, a per-case limit of at least 1, and at least one type");
         }
     }
 }

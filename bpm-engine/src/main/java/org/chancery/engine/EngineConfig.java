@@ -219,7 +219,7 @@ public record EngineConfig(
     /** The same node, for the engine of one shard: a further one has a folder, or a schema, of its own. */
     public EngineConfig ofShard(String name) {
         if (!name.matches(Shards.NAME)) {
-            throw new IllegalArgumentException("no shard can be called '" + name + "'");
+            throw new IllegalArgumentException("invalid shard name '" + name + "'");
         }
         if (name.equals(Shards.MAIN)) {
             return this;
@@ -274,11 +274,11 @@ public record EngineConfig(
             /** @throws Unusable if the address is none of PostgreSQL's, or holds a password */
             public Postgres {
                 if (!url.startsWith("jdbc:postgresql:")) {
-                    throw new Unusable("The database's address must begin with jdbc:postgresql:. Nothing was started.");
+                    throw new Unusable("The database URL must start with jdbc:postgresql:. Nothing was started.");
                 }
                 if (url.toLowerCase(Locale.ROOT).contains("password=")) {
-                    throw new Unusable("The database's address must not hold a password: addresses are logged. Nothing"
-                            + " was started; name a file that holds it.");
+                    throw new Unusable("The database URL must not contain a password, because URLs are logged. Nothing"
+                            + " was started; use a password file instead.");
                 }
             }
 

@@ -58,7 +58,7 @@ public record EngineRest(Servlet servlet, Filter filter, ServletContextListener 
 
     private static RestShard served(Engine engine) {
         if (!(engine instanceof EngineNode node)) {
-            throw new IllegalArgumentException("only a node has a process engine to serve, not " + engine.getClass());
+            throw new IllegalArgumentException("only an engine node can serve the REST API, not " + engine.getClass());
         }
         RestShard shard = new RestShard(node.processEngine(), node.tasks());
         node.onForget(shard::forget);

@@ -28,7 +28,7 @@ public record Limits(
 
     public Limits {
         if (extension < 0 || extension + statutory.count() > MOST_DAYS || warning < 1) {
-            throw new IllegalArgumentException("an extension of " + extension + " days, a warning of " + warning);
+            throw new IllegalArgumentException("invalid policy: an extension of " + extension + " days, a warning of " + warning);
         }
         grounds = Collections.unmodifiableMap(new TreeMap<>(grounds));
     }
@@ -52,7 +52,7 @@ public record Limits(
 
         public Days {
             if (count < 1 || count > MOST_DAYS) {
-                throw new IllegalArgumentException("a period of " + count + " days");
+                throw new IllegalArgumentException("invalid period of " + count + " days");
             }
         }
 

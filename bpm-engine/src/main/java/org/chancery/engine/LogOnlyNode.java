@@ -50,7 +50,7 @@ public final class LogOnlyNode implements AutoCloseable {
                 }
             });
         } catch (RuntimeException e) { // its voter stands aside, say; the next round must take place
-            LOG.debug("Not every shard has a judge here yet", e);
+            LOG.debug("Some shards have no conformance checker on this node yet", e);
         }
     }
 

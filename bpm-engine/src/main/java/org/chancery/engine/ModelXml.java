@@ -46,7 +46,7 @@ public final class ModelXml {
             builder.setErrorHandler(Throwing.INSTANCE);
             return builder;
         } catch (ParserConfigurationException e) {
-            throw new IllegalStateException("this JDK's XML parser cannot be confined", e);
+            throw new IllegalStateException("this JDK's XML parser cannot be configured securely", e);
         }
     }
 

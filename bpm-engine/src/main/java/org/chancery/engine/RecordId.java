@@ -22,7 +22,7 @@ public final class RecordId {
     public static UUID parse(String text) {
         ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
         if (bytes.remaining() != 2 * Long.BYTES) {
-            throw new IllegalArgumentException("a record's id has 22 characters");
+            throw new IllegalArgumentException("a record id must have 22 characters");
         }
         return new UUID(bytes.getLong(), bytes.getLong());
     }

@@ -150,8 +150,8 @@ class ReshapedClusterIT extends OnThreeNodes {
         log.detachAppender(lines);
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .anyMatch(line -> line.matches("The state after [0-9]+ entries was taken from a snapshot of voter-.*"))
-                .anyMatch(line -> line.startsWith("The database was filled with "));
+                .anyMatch(line -> line.matches("The state after [0-9]+ entries was loaded from a snapshot of voter-.*"))
+                .anyMatch(line -> line.startsWith("The database was loaded with "));
     }
 
     @Test

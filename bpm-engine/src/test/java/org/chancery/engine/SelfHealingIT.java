@@ -63,7 +63,7 @@ class SelfHealingIT extends OnThreeNodes {
 
         assertThatThrownBy(() -> start(damaged))
                 .isInstanceOf(LedgerException.DamagedStore.class)
-                .hasMessageContainingAll("journal", "at byte", "move the folder");
+                .hasMessageContainingAll("journal", "at byte", "move the directory");
 
         Files.move(store, temp.resolve("evidence"));
         start(damaged);

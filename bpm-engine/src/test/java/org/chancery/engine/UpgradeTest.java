@@ -36,7 +36,7 @@ class UpgradeTest {
     private static final String UPGRADE = "upgrade " + NextRelease.VERSION;
     private static final String NEW_ROW = "insert into CH_A (ID_, TEXT_) values ('a', 'b')";
     private static final String NEW_CELLS = "update CH_CASE set A_ = 'a' where STARTED_AT_ > 0";
-    private static final String UNKNOWN = "puts version " + NextRelease.VERSION + " of the schema in force";
+    private static final String UNKNOWN = "activates version " + NextRelease.VERSION + " of the schema";
 
     @TempDir
     private Path temp;

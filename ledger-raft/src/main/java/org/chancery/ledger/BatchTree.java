@@ -59,7 +59,7 @@ public final class BatchTree {
     /** The same of a reading with a salt of its own. */
     public String receipt(int place, Measurement reading, Salt salt, Receipt ofEntry) {
         if (!Arrays.equals(leaves.get(place), leaf(reading, salt).bytes())) {
-            throw new IllegalArgumentException("another event is at place " + place);
+            throw new IllegalArgumentException("a different event is at position " + place);
         }
         List<Hash> path = new ArrayList<>();
         for (int from = 0, to = leaves.size(); to - from > 1; ) {

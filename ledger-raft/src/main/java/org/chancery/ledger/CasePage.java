@@ -54,7 +54,7 @@ public record CasePage(List<Receipt> receipts, Optional<Receipt> deployment, Map
                     .render();
         } catch (MalformedTextException e) {
             throw new LedgerException.Unavailable(
-                    "log.keys is damaged (line " + e.line() + "): put it back, or move it away", e);
+                    "log.keys is damaged (line " + e.line() + "): restore it or move it away", e);
         }
     }
 

@@ -35,7 +35,7 @@ public abstract sealed class LedgerException extends RuntimeException {
 
         public UnknownOutcome(UUID recordId, Throwable cause) {
             super(
-                    "Outcome of record " + recordId + " is not known yet: ask for it by this id before acting again",
+                    "Outcome of record " + recordId + " is not known yet: look it up by this id before retrying",
                     cause);
             this.recordId = recordId;
         }

@@ -22,7 +22,7 @@ enum NoSideLedgers implements SideLedgers {
 
     @Override
     public Map<String, Object> told(String name) {
-        throw new IllegalArgumentException("there can be no ledger " + name + " beside this one");
+        throw new IllegalArgumentException("cannot add side ledger " + name + " to this ledger");
     }
 
     @Override

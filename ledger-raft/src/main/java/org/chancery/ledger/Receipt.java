@@ -28,7 +28,7 @@ public record Receipt(long index, String text) {
                     index,
                     new ReceiptText(bare.record(), values, bare.index(), bare.proof(), bare.checkpoint()).render());
         } catch (MalformedTextException e) {
-            throw new IllegalStateException("a receipt of ours parses", e);
+            throw new IllegalStateException("cannot parse a receipt issued by this log", e);
         }
     }
 
@@ -41,7 +41,7 @@ public record Receipt(long index, String text) {
         try {
             return SideReceiptText.parse(text.getBytes(StandardCharsets.UTF_8));
         } catch (MalformedTextException e) {
-            throw new IllegalStateException("it is not the receipt of a side ledger's record", e);
+            throw new IllegalStateException("not a side ledger receipt", e);
         }
     }
 }

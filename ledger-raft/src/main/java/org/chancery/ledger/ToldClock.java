@@ -257,7 +257,7 @@ public final class ToldClock {
 
     private static void require(boolean fits) {
         if (!fits) {
-            throw new IllegalArgumentException("it fits nothing that was told before");
+            throw new IllegalArgumentException("inconsistent with earlier transitions");
         }
     }
 

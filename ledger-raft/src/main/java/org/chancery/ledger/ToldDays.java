@@ -26,7 +26,7 @@ record ToldDays(ZoneId zone, LocalTime closing, Set<LocalDate> off, Set<LocalDat
 
         static Period of(String text) {
             if (!text.matches("[1-9]\\d{0,3} (WORKING|CALENDAR|ROLLED)")) {
-                throw new IllegalArgumentException("no period");
+                throw new IllegalArgumentException("invalid period");
             }
             String[] words = text.split(" ");
             return new Period(Integer.parseInt(words[0]), words[1]);
@@ -39,11 +39,11 @@ record ToldDays(ZoneId zone, LocalTime closing, Set<LocalDate> off, Set<LocalDat
                 .filter(day -> !period.kind().equals("WORKING") || isWorked(day))
                 .skip(period.days() - 1L)
                 .findFirst()
-                .orElseThrow(() -> new DateTimeException("no end"));
+                .orElseThrow(() -> new DateTimeException("the period does not end"));
         return close(running(last, pauses)
                 .filter(day -> !period.kind().equals("ROLLED") || isWorked(day))
                 .findFirst()
-                .orElseThrow(() -> new DateTimeException("no end")));
+                .orElseThrow(() -> new DateTimeException("the period does not end")));
     }
 
     /** The days, from this one on, at whose closing time the clock runs. */

@@ -171,10 +171,10 @@ class LogKeysIT {
                 .hasMessageContaining("stranger.test is not in");
         LogKeys.Reason toCome = new LogKeys.Reason.Compromised(CLOCK.instant().plusSeconds(3600));
         assertThatThrownBy(() -> LogKeys.change(config, toCome, List.of(clerk, auditor), CLOCK))
-                .hasMessageContaining("still to come");
+                .hasMessageContaining("in the future");
         for (String name : List.of("cl\"erk", "cl\\erk")) {
             LogKeys.Officer unreadable = new LogKeys.Officer(name, data.resolve("unreadable.p12"));
-            assertThatThrownBy(() -> LogKeys.officer(unreadable)).hasMessageContaining("no quotation marks");
+            assertThatThrownBy(() -> LogKeys.officer(unreadable)).hasMessageContaining("must not contain quotation marks");
             assertThatThrownBy(() -> LogKeys.change(config, theft, List.of(clerk, unreadable), CLOCK))
                     .hasMessageContaining("The key was not changed");
         }
@@ -210,7 +210,7 @@ class LogKeysIT {
         LogKeys.Change change = LogKeys.change(config, theft, List.of(clerk, auditor), CLOCK);
         assertThat(change.key()).isNotEqualTo(unused);
         assertThatThrownBy(() -> LogKeys.change(config, theft, List.of(clerk, auditor), CLOCK))
-                .hasMessageContaining("in the log already");
+                .hasMessageContaining("already in the log");
         assertThat(Trust.in(List.of(key(change.key())))
                         .inTheLightOf(history())
                         .limits()
@@ -233,7 +233,7 @@ class LogKeysIT {
         assertThat(verdict(oldReceipt, trust)).isInstanceOf(Verdict.Valid.class);
         Instant since = CLOCK.instant().minusSeconds(3600);
         assertThatThrownBy(() -> LogKeys.stolen(config, change.key(), since, List.of(clerk, auditor), CLOCK))
-                .hasMessageContaining("present key");
+                .hasMessageContaining("current key");
         LogKeys.stolen(config, firstKey, since, List.of(clerk, auditor), CLOCK);
         trust = Trust.in(List.of(key(change.key()))).inTheLightOf(history());
         assertThat(verdict(oldReceipt, trust)).isInstanceOf(Verdict.KeyEnded.class);
@@ -248,14 +248,14 @@ class LogKeysIT {
         Files.writeString(current, "log-other.p12\n");
         assertThatThrownBy(() -> Quorum.start(config))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("half-way")
-                .hasMessageContaining("repeat the command");
+                .hasMessageContaining("key change is incomplete")
+                .hasMessageContaining("repeat the same ./chancery keys");
         Instant since = CLOCK.instant().minusSeconds(3600);
         assertThatThrownBy(() -> LogKeys.stolen(config, firstKey, since, List.of(clerk, auditor), CLOCK))
-                .hasMessageContaining("half-way");
+                .hasMessageContaining("key change is incomplete");
         LogKeys.Line further = new LogKeys.Line.Further(Signing.Algorithm.P256);
         assertThatThrownBy(() -> LogKeys.change(config, further, new LogKeys.Reason.Lost(), List.of(clerk), CLOCK))
-                .hasMessageContaining("half-way");
+                .hasMessageContaining("key change is incomplete");
         Files.writeString(current, file);
         Files.delete(next);
     }
@@ -310,7 +310,7 @@ class LogKeysIT {
                     .isInstanceOf(Verdict.Valid.class);
         }
         assertThatThrownBy(() -> LogKeys.stolen(both, change.key(), CLOCK.instant(), List.of(clerk, auditor), CLOCK))
-                .hasMessageContaining("present key");
+                .hasMessageContaining("current key");
 
         String file = Files.readAllLines(data.resolve("log.p-256.current")).getFirst();
         for (int i = 1; i <= 3; i++) {

@@ -71,7 +71,7 @@ class QuorumIT {
                             found -> assertThat(found)
                                     .isInstanceOf(LedgerException.DamagedStore.class)
                                     .hasMessageContaining(sealed + " at byte ")
-                                    .hasMessageContaining("move the folder"));
+                                    .hasMessageContaining("move the directory"));
             quorum.stop("voter-2");
             assertThat(quorum.verifyStores()).containsOnlyKeys("voter-2", "voter-3");
         }

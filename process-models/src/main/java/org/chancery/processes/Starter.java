@@ -29,7 +29,7 @@ public final class Starter {
      */
     public static ModelFiles files(String key, String title, String office) {
         if (!key.matches(CODE) || !office.matches(CODE) || title.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("no service can be called so");
+            throw new IllegalArgumentException("invalid service key, title or office");
         }
         Map<String, String> files = new HashMap<>();
         for (String ending : ENDINGS) {

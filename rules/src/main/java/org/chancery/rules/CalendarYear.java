@@ -63,10 +63,10 @@ record CalendarYear(int year, boolean provisional, Map<LocalDate, Kind> exceptio
         }
         LocalDate day = day(cells[0], name, number);
         if (day.getYear() != year) {
-            throw new BadCalendarException(name, number, day + " is no day of " + year);
+            throw new BadCalendarException(name, number, day + " is not in " + year);
         }
         if (exceptions.put(day, cells[1].equals("holiday") ? Kind.HOLIDAY : Kind.WORKDAY) != null) {
-            throw new BadCalendarException(name, number, day + " stands twice in the file");
+            throw new BadCalendarException(name, number, day + " appears twice in the file");
         }
     }
 
@@ -74,7 +74,7 @@ record CalendarYear(int year, boolean provisional, Map<LocalDate, Kind> exceptio
         try {
             return LocalDate.parse(text);
         } catch (DateTimeException e) {
-            throw new BadCalendarException(name, number, "'" + text + "' is no day; days are written like 2027-01-01");
+            throw new BadCalendarException(name, number, "'" + text + "' is not a date; use the format 2027-01-01");
         }
     }
 
@@ -82,7 +82,7 @@ record CalendarYear(int year, boolean provisional, Map<LocalDate, Kind> exceptio
         int at = comment(name, lines, "year");
         String year = value(lines.get(at));
         if (!year.matches("[12]\\d{3}")) {
-            throw new BadCalendarException(name, at + 1, "'" + year + "' is no year");
+            throw new BadCalendarException(name, at + 1, "'" + year + "' is not a year");
         }
         return Integer.parseInt(year);
     }

@@ -53,11 +53,11 @@ public final class HolidayCalendar {
             CalendarYear year = CalendarYear.parse(file.toString(), read(file));
             if (!signed.test(year.file())) {
                 throw new BadCalendarException(
-                        file.toString(), 1, "the file is not signed by two officers in office, or was changed since");
+                        file.toString(), 1, "the file is not signed by two current officers, or was modified after signing");
             }
             if (own.put(year.year(), year) != null) {
                 throw new BadCalendarException(
-                        file.toString(), 1, "another file of this folder is of " + year.year() + " too; keep one");
+                        file.toString(), 1, "another file in this directory covers " + year.year() + " too; remove one of them");
             }
         }
         Map<Integer, CalendarYear> merged = new TreeMap<>(years);
@@ -71,7 +71,7 @@ public final class HolidayCalendar {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the folder of calendars " + folder, e);
+            throw new UncheckedIOException("cannot read the calendar directory " + folder, e);
         }
     }
 

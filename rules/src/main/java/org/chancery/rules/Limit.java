@@ -19,7 +19,7 @@ public record Limit(int days, Kind kind) {
 
     public Limit {
         if (days < 1) {
-            throw new IllegalArgumentException("a period has at least one day: " + days);
+            throw new IllegalArgumentException("a period must have at least one day: " + days);
         }
     }
 }

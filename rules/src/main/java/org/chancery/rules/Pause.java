@@ -10,7 +10,7 @@ public record Pause(Instant from, Instant until) {
 
     public Pause {
         if (until.isBefore(from)) {
-            throw new IllegalArgumentException("a pause cannot end at " + until + ", before it began at " + from);
+            throw new IllegalArgumentException("a pause cannot end at " + until + ", before its start at " + from);
         }
     }
 

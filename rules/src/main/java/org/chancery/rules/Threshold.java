@@ -27,16 +27,16 @@ public record Threshold(
     /** @throws IllegalArgumentException with what is wrong, in English */
     public Threshold {
         if (!Double.isFinite(raise) || !Double.isFinite(clear) || raise == clear) {
-            throw new IllegalArgumentException("raising and clearing need two different numbers");
+            throw new IllegalArgumentException("raise and clear must be two different numbers");
         }
         if (measure == Measure.TOTAL && (clear < 0 || raise < clear)) {
-            throw new IllegalArgumentException("a total clears at zero or more, and raises above that");
+            throw new IllegalArgumentException("for a total, clear must be zero or more and raise must be above clear");
         }
         if (!window.isPositive() || !silence.isPositive() || debounce.isNegative()) {
-            throw new IllegalArgumentException("window and silence are longer than nothing, debounce is not negative");
+            throw new IllegalArgumentException("window and silence must be positive, and debounce must not be negative");
         }
         if (Stream.of(window, debounce, silence).anyMatch(span -> span.compareTo(LONGEST) > 0)) {
-            throw new IllegalArgumentException("window, debounce and silence last a day at most");
+            throw new IllegalArgumentException("window, debounce and silence must not exceed one day");
         }
     }
 

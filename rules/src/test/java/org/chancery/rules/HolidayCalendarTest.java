@@ -54,8 +54,8 @@ class HolidayCalendarTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "2027-13-01,holiday,x|2027-13-01' is no day",
-                "2026-01-01,holiday,x|2026-01-01 is no day of 2027",
+                "2027-13-01,holiday,x|2027-13-01' is not a date",
+                "2026-01-01,holiday,x|2026-01-01 is not in 2027",
                 "2027-01-01,off,x|holiday or workday",
                 "2027-01-01,holiday|day,kind,note",
                 "2027年1月1日,holiday,x|is no day",
@@ -78,7 +78,7 @@ class HolidayCalendarTest {
         "'# status: official\n# year: next\n2027-01-01,holiday,x', 2, is no year",
         "'# year: 2027\n# status: perhaps\n2027-01-01,holiday,x', 2, 'the status is'",
         "'# year: 2027\n# status: official\nday,kind,note', 3, without naming a day",
-        "'# year: 2027\n# status: official\n2027-01-01,holiday,x\n2027-01-01,workday,x', 4, stands twice",
+        "'# year: 2027\n# status: official\n2027-01-01,holiday,x\n2027-01-01,workday,x', 4, appears twice",
     })
     void aBadHeadIsNamed(String text, int line, String problem) throws IOException {
         Files.writeString(folder.resolve("a.csv"), text.replace("\\n", "\n"));

@@ -49,7 +49,7 @@ public record Evidence(
     /** What is kept under a hash is not what has that hash. */
     public static final class Altered extends RuntimeException {
         private Altered(String hash) {
-            super("what is kept as the evidence " + hash + " has another hash");
+            super("stored evidence " + hash + " does not match its hash");
         }
     }
 

@@ -18,7 +18,7 @@ public record IntakeConfig(Broker broker, Duration skew, int room) {
 
     public IntakeConfig {
         if (room < 1 || !skew.isPositive()) {
-            throw new IllegalArgumentException("the intake's room and skew are more than nothing");
+            throw new IllegalArgumentException("ingest capacity and skew must be positive");
         }
     }
 
@@ -28,7 +28,7 @@ public record IntakeConfig(Broker broker, Duration skew, int room) {
 
         Unusable(IllegalStateException why) {
             super(
-                    "Devices could not report: " + why.getMessage() + ". Nothing was lost; correct it and start again.",
+                    "Cannot receive device messages: " + why.getMessage() + ". No data was lost. Fix the settings and restart.",
                     why);
         }
     }

@@ -168,7 +168,7 @@ public final class TwinNode implements Twin, AutoCloseable {
             try {
                 parts.pop().close();
             } catch (Exception e) {
-                LOG.warn("A part of the twin did not end in peace", e);
+                LOG.warn("Failed to close a twin component", e);
             }
         }
     }

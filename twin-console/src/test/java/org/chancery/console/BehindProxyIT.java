@@ -63,7 +63,7 @@ class BehindProxyIT {
     @AfterAll
     static void close() {
         application.close();
-        assertThatThrownBy(() -> start("demo")).hasStackTraceContaining("lets everybody in with a published password");
+        assertThatThrownBy(() -> start("demo")).hasStackTraceContaining("lets anyone sign in with a published password");
     }
 
     @Test

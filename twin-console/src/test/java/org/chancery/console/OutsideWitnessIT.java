@@ -121,7 +121,7 @@ class OutsideWitnessIT {
                 policy, Files.readString(policy).replace("needed 2", "judge court " + judgesKey + "\nneeded 3"));
         assertThat(seal().state()).isEqualTo(Seals.State.AWAITING);
         assertThat(seal().sealing().missing()).containsExactly("court");
-        await(() -> seal().sealing().reasons().getOrDefault("court", "").contains("cannot be asked"));
+        await(() -> seal().sealing().reasons().getOrDefault("court", "").contains("unreachable"));
         Path output = Files.createTempFile(court, "output", "");
         Process witness = start(
                 WitnessProgram.class,

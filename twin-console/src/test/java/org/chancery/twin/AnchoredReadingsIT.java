@@ -283,8 +283,8 @@ class AnchoredReadingsIT {
         try (TwinNode twin = TwinNode.start(new TwinConfig(folder.resolve("refused"), CLOCK), engine)) {
             Mirror shown = twin.mirror(ControlRoom.TWIN);
             assertThat(shown.kept(Evidence.SHELF, "unknown")).isEmpty();
-            assertThatThrownBy(() -> shown.kept("ngsi-subscriptions")).hasMessageContaining("not for people");
-            assertThatThrownBy(() -> shown.kept("sequences", "any")).hasMessageContaining("not for people");
+            assertThatThrownBy(() -> shown.kept("ngsi-subscriptions")).hasMessageContaining("is internal");
+            assertThatThrownBy(() -> shown.kept("sequences", "any")).hasMessageContaining("is internal");
         }
     }
 }

@@ -26,7 +26,7 @@ public record Question(Decision decision, Map<String, Object> inputs) {
             Decided decided = Decided.of(feel, "", decision, columns, variables.facts());
             return new Dispatch.Answer(version, sha256, decided.rules(), decided.result());
         } catch (Undecided none) {
-            throw new EngineException.Failed("the table's rows contradict each other, or cannot be computed", none);
+            throw new EngineException.Failed("the table's rules conflict or cannot be evaluated", none);
         }
     }
 }

@@ -49,7 +49,7 @@ public final class CaseKeys {
                     person,
                     keys.find(person)
                             .orElseThrow(() -> new EngineException.NotCurrent(
-                                    new IllegalStateException("no key was made for person " + person))));
+                                    new IllegalStateException("no key was created for person " + person))));
         }
         return held;
     }

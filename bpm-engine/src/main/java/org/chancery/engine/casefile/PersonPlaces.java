@@ -150,7 +150,7 @@ final class PersonPlaces {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an entry of a list was not kept as JSON", e);
+            throw new IllegalStateException("a stored list entry is not valid JSON", e);
         }
     }
 }

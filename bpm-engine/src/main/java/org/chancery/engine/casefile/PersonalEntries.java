@@ -83,7 +83,7 @@ public final class PersonalEntries {
             JSON.readTree(json).forEach(rows::add);
             return rows;
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the list '" + list.key() + "' was not checked", e);
+            throw new IllegalStateException("the list '" + list.key() + "' was not validated", e);
         }
     }
 

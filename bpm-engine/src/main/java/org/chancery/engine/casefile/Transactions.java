@@ -94,7 +94,7 @@ public final class Transactions {
 
         /** @param refusal null if there was none */
         Rehearsed(EngineException refusal) {
-            super("a rehearsal is over", refusal);
+            super("dry run rolled back", refusal);
         }
     }
 

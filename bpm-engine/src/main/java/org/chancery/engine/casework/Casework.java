@@ -107,7 +107,7 @@ public final class Casework {
             for (Map.Entry<String, Work> work : service.works().entrySet()) {
                 WorkDelegate delegate = delegate(execution -> work.getValue());
                 if (beans.put(work.getKey(), delegate) != null) {
-                    throw new IllegalArgumentException("two services offer work named '" + work.getKey() + "'");
+                    throw new IllegalArgumentException("two services define a handler named '" + work.getKey() + "'");
                 }
             }
         }

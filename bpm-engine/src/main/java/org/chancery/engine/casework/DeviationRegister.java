@@ -110,7 +110,7 @@ final class DeviationRegister {
                     name,
                     value));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("texts can be written", e);
+            throw new IllegalStateException("cannot serialise a register entry", e);
         }
     }
 
@@ -118,7 +118,7 @@ final class DeviationRegister {
         try {
             return JSON.readValue(value, TEXTS);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a register of ours can be read", e);
+            throw new IllegalStateException("cannot parse a register entry", e);
         }
     }
 

@@ -42,7 +42,7 @@ public final class ReadAhead implements AutoCloseable {
         try {
             reading.read(() -> !thread.isShutdown());
         } catch (RuntimeException e) { // or no further one would follow
-            LOG.debug("Reading ahead is tried again", e);
+            LOG.debug("Prefetching failed and will be retried", e);
         }
     }
 

@@ -39,7 +39,7 @@ public final class Rounds implements AutoCloseable {
         try {
             rounds.execute(this::round);
         } catch (RejectedExecutionException closed) {
-            LOG.debug("No more rounds are made", closed);
+            LOG.debug("The leader task scheduler is shut down", closed);
         }
     }
 
@@ -69,9 +69,9 @@ public final class Rounds implements AutoCloseable {
         try {
             stop.run();
         } catch (EngineException e) {
-            LOG.info("{} is tried again: {}", stop.getClass().getSimpleName(), e.toString());
+            LOG.info("{} will be retried: {}", stop.getClass().getSimpleName(), e.toString());
         } catch (RuntimeException e) { // or no further round would follow
-            LOG.error("{} failed; it is tried again", stop.getClass().getSimpleName(), e);
+            LOG.error("{} failed and will be retried", stop.getClass().getSimpleName(), e);
         }
     }
 

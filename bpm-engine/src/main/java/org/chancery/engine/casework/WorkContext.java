@@ -62,7 +62,7 @@ final class WorkContext implements Work.Context {
     @Override
     public void set(String name, Object value) {
         if (FormSchema.RESERVED.contains(name)) {
-            throw new IllegalArgumentException("the variable '" + name + "' is set once, when the case is filed");
+            throw new IllegalArgumentException("the variable '" + name + "' is set once, when the case is submitted");
         }
         execution.setVariable(name, typed(name, value));
     }
@@ -108,7 +108,7 @@ final class WorkContext implements Work.Context {
     @Override
     public boolean startClock(Limits limits) {
         return caseClock()
-                .start(limits, counting.orElseThrow(() -> new IllegalStateException("no service counts days")));
+                .start(limits, counting.orElseThrow(() -> new IllegalStateException("no service provides a business calendar")));
     }
 
     @Override

@@ -54,7 +54,7 @@ final class WorkDelegate implements JavaDelegate, ExecutionListener {
         } catch (RuntimeException e) {
             Throwable neutral = NeutralFailure.of(e);
             if (neutral instanceof NeutralFailure) {
-                LOG.warn("The work at {} failed", execution.getCurrentActivityId(), neutral);
+                LOG.warn("The service task handler at {} failed", execution.getCurrentActivityId(), neutral);
             }
             throw neutral instanceof RuntimeException known ? known : e;
         }

@@ -96,7 +96,7 @@ public final class Abreast {
                     ? OptionalLong.of(ByteBuffer.wrap(told).getLong())
                     : OptionalLong.empty();
         } catch (LedgerException gone) {
-            LOG.debug("{} does not say how far it is", leader.get(), gone);
+            LOG.debug("{} did not report its ledger size", leader.get(), gone);
             return OptionalLong.empty();
         }
     }

@@ -159,11 +159,11 @@ final class ActDesk {
             return Wire.write(new Wire.Answer(told, sizeAfter(errand)));
         } catch (EngineException refusal) {
             if (refusal instanceof EngineException.Failed) {
-                LOG.warn("What another node asked for failed", refusal);
+                LOG.warn("A forwarded command failed", refusal);
             }
             return Wire.write(refusal);
         } catch (RuntimeException e) {
-            LOG.error("What another node asked for could not be done", e);
+            LOG.error("A forwarded command could not be executed", e);
             return Wire.write(new EngineException.Failed(String.valueOf(e.getMessage()), e));
         }
     }

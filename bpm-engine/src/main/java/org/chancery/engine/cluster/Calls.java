@@ -80,7 +80,7 @@ final class Calls {
         try {
             return JSON.treeToValue(argument, JSON.constructType(type));
         } catch (JsonProcessingException e) { // its message quotes the argument, which may be personal
-            throw new IllegalArgumentException("an argument of another node is no " + type.getTypeName());
+            throw new IllegalArgumentException("a forwarded argument is not a valid " + type.getTypeName());
         }
     }
 
@@ -93,7 +93,7 @@ final class Calls {
             }
             throw e.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(e.getCause());
         } catch (IllegalAccessException e) {
-            throw new IllegalStateException("a face is public", e);
+            throw new IllegalStateException("service methods must be public", e);
         }
     }
 }

@@ -78,7 +78,7 @@ final class Errands {
                 return once(errand, !again);
             } catch (Unanswered e) {
                 if (!doubt) {
-                    LOG.info("{}; whoever leads now is asked", e.getMessage());
+                    LOG.info("{}; retrying on the current leader", e.getMessage());
                 }
                 doubt = true;
                 boolean slow = members.leader().filter(e.asked::equals).isPresent();

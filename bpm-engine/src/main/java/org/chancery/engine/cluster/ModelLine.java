@@ -82,7 +82,7 @@ public final class ModelLine implements Judges.Models {
         try {
             return member.equals(members.self()) ? NOT_YET : members.ask(member, TOPIC, question, PATIENCE);
         } catch (LedgerException away) {
-            LOG.debug("{} does not hand over a model", member, away);
+            LOG.debug("Could not fetch a model from {}", member, away);
             return NOT_YET;
         }
     }

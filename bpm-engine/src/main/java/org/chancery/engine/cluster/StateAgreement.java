@@ -75,7 +75,7 @@ public final class StateAgreement {
         try {
             return compare(read(members.ask(leader.get(), TOPIC, write(), ANSWER)));
         } catch (LedgerException away) {
-            LOG.debug("{} does not say what its state is", leader.get(), away);
+            LOG.debug("{} did not report its state hash", leader.get(), away);
             return List.of();
         }
     }
@@ -98,7 +98,7 @@ public final class StateAgreement {
         Agreement before = found.put(other.node(), new Agreement(size, clock.instant(), tables));
         if (!tables.isEmpty() && (before == null || before.agrees())) {
             LOG.error(
-                    "After {} leaves the state of {} is not that of this node ({}): they differ in {}",
+                    "After {} leaves the state of {} does not match this node ({}): they differ in {}",
                     size,
                     other.node(),
                     members.self(),

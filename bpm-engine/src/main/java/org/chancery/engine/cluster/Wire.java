@@ -57,13 +57,13 @@ final class Wire {
                     .filter(known -> known.getSimpleName().equals(name))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "this node does not know the act '" + name + "': the nodes run different versions"));
+                            "this node does not support the command '" + name + "': the nodes run different versions"));
             return new Errand(
                     UUID.fromString(read.path("id").asText()),
                     (Act) JSON.treeToValue(read.path("with"), act),
                     Optional.ofNullable(read.path("trace").textValue()));
         } catch (IOException e) {
-            throw new IllegalArgumentException("an act of another node cannot be read", e);
+            throw new IllegalArgumentException("cannot decode a forwarded command", e);
         }
     }
 
@@ -84,7 +84,7 @@ final class Wire {
         try {
             return JSON.readTree(errand).required("term").asLong();
         } catch (IOException e) {
-            throw new IllegalArgumentException("an act of another node cannot be read", e);
+            throw new IllegalArgumentException("cannot decode a forwarded command", e);
         }
     }
 
@@ -97,7 +97,7 @@ final class Wire {
             }
             return new Answer(read.path("told").asText(), read.path("size").asLong());
         } catch (IOException e) {
-            throw new IllegalArgumentException("the answer of another node cannot be read", e);
+            throw new IllegalArgumentException("cannot decode the response from another node", e);
         }
     }
 
@@ -132,7 +132,7 @@ final class Wire {
     }
 
     private static EngineException failure(String code) {
-        RuntimeException there = new IllegalStateException("on the leading node, whose log says what failed");
+        RuntimeException there = new IllegalStateException("on the leader; see its log for details");
         return switch (code) {
             case "work-failed" -> EngineException.Failed.ofWork(there);
             case "record-too-large" -> EngineException.Failed.tooLarge(there);
@@ -191,7 +191,7 @@ final class Wire {
         try {
             return JSON.writeValueAsBytes(text);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an act cannot be written", e);
+            throw new IllegalStateException("cannot encode a command", e);
         }
     }
 }

@@ -152,7 +152,7 @@ final class FormParts {
                     ? value.decimalValue().stripTrailingZeros().toString()
                     : JSON.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("what was read as JSON can be written", e);
+            throw new IllegalStateException("cannot serialise parsed JSON", e);
         }
     }
 

@@ -27,7 +27,7 @@ public record CaseCertificate(String origin, long size, String root, CaseJudgeme
     public CaseCertificate {
         if (judgement.lastLeaf() >= size) {
             throw new IllegalArgumentException(
-                    "a tree of " + size + " does not hold leaf " + judgement.lastLeaf() + " of the case");
+                    "a tree of " + size + " does not contain leaf " + judgement.lastLeaf() + " of the case");
         }
     }
 
@@ -68,7 +68,7 @@ public record CaseCertificate(String origin, long size, String root, CaseJudgeme
         try {
             return JSON.writeValueAsString(members).getBytes(StandardCharsets.UTF_8);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("texts and numbers can be written", e);
+            throw new IllegalStateException("cannot serialise the certificate", e);
         }
     }
 

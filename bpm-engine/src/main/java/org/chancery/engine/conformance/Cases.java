@@ -87,8 +87,8 @@ final class Cases {
             again.following.follow(Telling.of(leaf, entry));
         }
         if (!again.following.memo(again.seen).agrees(memo)) {
-            throw new JudgeMemory.Contradicted("followed again from entry " + memo.leaves()[0] + " to " + memo.last()
-                    + ", a case is not what it was");
+            throw new JudgeMemory.Contradicted("replayed from entry " + memo.leaves()[0] + " to " + memo.last()
+                    + ", a case does not match its stored summary");
         }
         again.isPutBy = true;
         return again;
@@ -183,7 +183,7 @@ final class Cases {
     /** @throws IllegalStateException if there is a memory: not all are here */
     List<CaseJudgement> all(Function<Following, List<Finding>> omissions) {
         if (memory.isPresent()) {
-            throw new IllegalStateException("most cases are put by");
+            throw new IllegalStateException("not all cases are in memory");
         }
         return present.values().stream()
                 .map(kept -> judgement(kept.following, omissions))

@@ -20,6 +20,6 @@ public final class FindingWords {
     /** The same, its terms to be named by whoever shows it. */
     public Wording wording(Finding finding) {
         return words.of(finding.code(), finding.element(), finding.details())
-                .orElseThrow(() -> new IllegalStateException("there are no words for " + finding.code()));
+                .orElseThrow(() -> new IllegalStateException("no message for " + finding.code()));
     }
 }

@@ -61,7 +61,7 @@ final class PackedIn {
     /** What is counted takes a byte each at least. */
     private int checked(int count) {
         if (count < 0 || count > in.remaining()) {
-            throw new IllegalStateException("there are no " + count + " more");
+            throw new IllegalStateException("the input does not contain " + count + " more items");
         }
         return count;
     }

@@ -69,10 +69,10 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
         try {
             members = JSON.readValue(publicPart, OBJECT);
         } catch (IOException e) {
-            throw new Unreadable("it is no JSON object in one form", e, casesIn(publicPart));
+            throw new Unreadable("not an unambiguous JSON object", e, casesIn(publicPart));
         }
         if (members == null || members.get("v") == null || !VERSIONS.contains(members.get("v"))) {
-            throw new Unreadable("it is no record of version " + VERSIONS, null, cases(members));
+            throw new Unreadable("not a record of version " + VERSIONS, null, cases(members));
         }
         return read(leaf, members);
     }
@@ -95,7 +95,7 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
                     !members.containsKey("transitionsHash"),
                     List.copyOf(steps));
         } catch (RuntimeException e) { // whatever stands where something else should
-            throw new Unreadable("it is no record", e, cases(members));
+            throw new Unreadable("not a valid record", e, cases(members));
         }
     }
 
@@ -108,7 +108,7 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
             case Number number -> {
                 BigDecimal decimal = new BigDecimal(number.toString());
                 if (decimal.precision() > MOST_DIGITS || Math.abs((long) decimal.scale()) > MOST_DIGITS) {
-                    throw new ArithmeticException("a number is too large, or too small");
+                    throw new ArithmeticException("a number is out of range");
                 }
             }
             case null, default -> {}
@@ -188,7 +188,7 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
     private static String caseName(Map<String, Object> members) {
         String name = text(members, "case");
         if (!name.isEmpty() && !CASE_NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("no name of a case");
+            throw new IllegalArgumentException("invalid case name");
         }
         return name;
     }

@@ -63,7 +63,7 @@ public final class CaseClock {
     /** Gives a case dates alone. */
     public void set(Instant promised, Instant statutory) {
         if (kept.flatMap(Kept::course).isPresent()) {
-            throw new IllegalStateException("the dates of a case that has a clock follow from its limits");
+            throw new IllegalStateException("cannot set fixed deadlines on a case that has a clock");
         }
         new CaseTable(connection).deadlines(number, promised, statutory);
         record.transitions().deadlines(promised, statutory);

@@ -157,7 +157,7 @@ final class ClockTable {
         try {
             return JSON.writeValueAsString(limits);
         } catch (JsonProcessingException e) {
-            throw new EngineException.Failed("limits cannot be written", e);
+            throw new EngineException.Failed("cannot serialise the SLA policy", e);
         }
     }
 
@@ -165,7 +165,7 @@ final class ClockTable {
         try {
             return JSON.readValue(text, Limits.class);
         } catch (JsonProcessingException e) {
-            throw new EngineException.Failed("limits cannot be read", e);
+            throw new EngineException.Failed("cannot parse the SLA policy", e);
         }
     }
 }

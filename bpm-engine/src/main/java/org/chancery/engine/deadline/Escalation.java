@@ -34,7 +34,7 @@ public record Escalation(Transactions transactions, InstantSource clock) impleme
                 return number;
             });
         } catch (EngineException.Failed e) { // it stays the first in line, and must not keep the others waiting
-            LOG.error("The clock of the case {} cannot be brought up to date; it is tried again", number, e);
+            LOG.error("Could not update the clock of case {}; will retry", number, e);
         }
     }
 }

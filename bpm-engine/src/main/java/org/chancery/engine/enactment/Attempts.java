@@ -81,7 +81,7 @@ public final class Attempts {
         try {
             Beforehand.run(() -> record(actor, way));
         } catch (EngineException unrecorded) {
-            LOG.warn("A refused attempt ({}) could not be recorded: {}", way, unrecorded.toString());
+            LOG.warn("A denied attempt ({}) could not be recorded: {}", way, unrecorded.toString());
         }
     }
 

@@ -141,7 +141,7 @@ public final class Commencement {
                 deploy(act, approved, due);
             });
         } catch (EngineException.NotPermitted | EngineException.ModelRefused | EngineException.Failed refusal) {
-            LOG.warn("The enactment {} of {} could not be put in force", id, approved.service(), refusal);
+            LOG.warn("Release {} of {} could not be deployed", id, approved.service(), refusal);
             act(approver, act -> {
                 act.step(approved, State.FAILED, refusal.code());
                 act.setDraft(approved, Drafts.State.OPEN);

@@ -200,7 +200,7 @@ record EnactmentTable(Connection connection, Ledger ledger) {
         try {
             return JSON.readValue(json, type);
         } catch (JsonProcessingException e) {
-            throw new EngineException.Failed("an enactment's row cannot be read", e);
+            throw new EngineException.Failed("cannot parse a release row", e);
         }
     }
 }

@@ -35,7 +35,7 @@ public abstract class CarryingOut<E extends Course> {
         try {
             byId(id).filter(one -> !isDone(one)).ifPresent(this::carryOut);
         } catch (EngineException | LedgerException e) {
-            LOG.warn("Erasure {} is confirmed and not carried out yet; it is tried again: {}", id, e.toString());
+            LOG.warn("Erasure {} is confirmed but not yet executed; will retry: {}", id, e.toString());
         }
     }
 

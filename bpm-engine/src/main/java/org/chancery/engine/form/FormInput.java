@@ -74,7 +74,7 @@ public final class FormInput {
         try {
             return JSON.readValue(text, List.class);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the list '" + field.key() + "' was not kept as JSON", e);
+            throw new IllegalStateException("the list '" + field.key() + "' is not stored as valid JSON", e);
         }
     }
 

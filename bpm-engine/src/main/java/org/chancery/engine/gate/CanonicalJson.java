@@ -73,7 +73,7 @@ final class CanonicalJson {
         try {
             out.append(NumberToJSON.serializeNumber(number));
         } catch (IOException e) {
-            throw new IllegalArgumentException("JSON has no " + number, e);
+            throw new IllegalArgumentException("JSON cannot represent " + number, e);
         }
     }
 

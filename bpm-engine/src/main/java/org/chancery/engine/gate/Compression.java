@@ -50,7 +50,7 @@ final class Compression {
     /** @throws IllegalArgumentException if the bytes are not of this format */
     static byte[] unpack(byte format, byte[] packed) {
         if (format != FORMAT) {
-            throw new IllegalArgumentException("private parts of format " + format + " are not known here");
+            throw new IllegalArgumentException("private parts of format " + format + " are not supported");
         }
         long size = Zstd.getFrameContentSize(packed, 0, packed.length, true);
         if (size < 0 || size > MAX_PLAIN) {
@@ -59,7 +59,7 @@ final class Compression {
         try (ZstdDecompressCtx unpacker = new ZstdDecompressCtx()) {
             return unpacker.setMagicless(true).loadDict(UNPACKING).decompress(packed, (int) size);
         } catch (ZstdException e) {
-            throw new IllegalArgumentException("a private part cannot be unpacked", e);
+            throw new IllegalArgumentException("cannot decompress a private part", e);
         }
     }
 

@@ -39,14 +39,14 @@ final class DmlParser {
     SqlShape insert(Insert insert) throws SQLException {
         Table table = table(insert.getTable());
         if (!(insert.getSelect() instanceof Values values) || insert.getColumns() == null) {
-            throw refused(sql, "an insert names its columns and gives values, not a query");
+            throw refused(sql, "an insert must list its columns and use values, not a query");
         }
         if (insert.getConflictAction() != null || insert.getDuplicateUpdateSets() != null) {
             throw refused(sql, "an insert that may turn into an update is not allowed");
         }
         List<? extends Expression> row = row(values.getExpressions());
         if (row.size() != insert.getColumns().size()) {
-            throw refused(sql, "an insert adds one row and gives one value for each column");
+            throw refused(sql, "an insert must add one row with one value for each column");
         }
         int[] columns = new int[row.size()];
         List<Operand> operands = new ArrayList<>();
@@ -58,7 +58,7 @@ final class DmlParser {
         for (int keyColumn : table.key()) {
             int at = indexOf(columns, keyColumn);
             if (at < 0 || operands.get(at) instanceof Operand.Computed) {
-                throw refused(sql, "an insert gives the primary key as values");
+                throw refused(sql, "an insert must give the primary key as values");
             }
             key.add(operands.get(at));
         }
@@ -80,17 +80,17 @@ final class DmlParser {
     SqlShape update(Update update) throws SQLException {
         Table table = table(update.getTable());
         if (update.getFromItem() != null || notEmpty(update.getJoins()) || notEmpty(update.getStartJoins())) {
-            throw refused(sql, "an update names one table");
+            throw refused(sql, "an update must use only one table");
         }
         List<Integer> columns = new ArrayList<>();
         List<Operand> operands = new ArrayList<>();
         for (UpdateSet set : update.getUpdateSets()) {
             if (set.getColumns().size() != 1 || set.getValues().size() != 1) {
-                throw refused(sql, "an update sets one column at a time");
+                throw refused(sql, "an update must set one column at a time");
             }
             int column = column(table, set.getColumns().get(0));
             if (table.key().contains(column)) {
-                throw refused(sql, "an update leaves the primary key as it is");
+                throw refused(sql, "an update must not change the primary key");
             }
             columns.add(column);
             operands.add(operand(set.getValues().get(0)));
@@ -116,7 +116,7 @@ final class DmlParser {
     SqlShape delete(Delete delete) throws SQLException {
         Table table = table(delete.getTable());
         if (notEmpty(delete.getJoins()) || notEmpty(delete.getUsingFromItemList()) || notEmpty(delete.getTables())) {
-            throw refused(sql, "a delete names one table");
+            throw refused(sql, "a delete must use only one table");
         }
         Optional<List<Operand>> key = key(table, delete.getWhere());
         if (key.isPresent() && delete.getLimit() == null) {
@@ -135,7 +135,7 @@ final class DmlParser {
         String select = "SELECT " + table.keyColumns() + " FROM " + named + (where == null ? "" : " WHERE " + where)
                 + (limit == null ? "" : limit) + " FOR UPDATE";
         if (count(select) + before != count(sql)) {
-            throw refused(sql, "its parameters cannot be told apart");
+            throw refused(sql, "its parameters cannot be mapped to its clauses");
         }
         return select;
     }
@@ -241,6 +241,6 @@ final class DmlParser {
     }
 
     static SQLException refused(String sql, String why) {
-        return new SQLFeatureNotSupportedException("The gate refuses this statement, since " + why + ": " + sql);
+        return new SQLFeatureNotSupportedException("The commit gate rejects this statement because " + why + ": " + sql);
     }
 }

@@ -145,14 +145,14 @@ public final class Gate {
         try {
             telling.run();
         } catch (RuntimeException e) {
-            LOG.warn("A listener failed after a change; the change stands", e);
+            LOG.warn("A listener failed after a change; the change remains committed", e);
         }
     }
 
     /** Opens a new epoch. The caller has replayed every leaf and appended a barrier in this term. */
     public synchronized void open(long newTerm) {
         if (committing > 0) {
-            throw new IllegalStateException("transactions of the last epoch are still committing");
+            throw new IllegalStateException("transactions of the previous epoch are still committing");
         }
         term = newTerm;
         epoch++;
@@ -275,7 +275,7 @@ public final class Gate {
             real.commit();
         } catch (SQLException | RuntimeException | Error e) {
             close();
-            LOG.error("Leaf {} stands in the ledger but not in the database; it will be replayed", leaf.index(), e);
+            LOG.error("Leaf {} is in the ledger but not in the database; it will be replayed", leaf.index(), e);
             throw new GateRefused(new EngineException.UnknownOutcome(leaf.id(), e));
         }
         held.add(leaf.index());

@@ -39,7 +39,7 @@ public final class GateRetry {
                 if (GateRefused.reason(e).isEmpty() && !isRefusal(e) || System.nanoTime() > end) {
                     throw e;
                 }
-                LOG.info("Refused while starting, trying again: {}", e.getMessage());
+                LOG.info("Rejected during start-up, retrying: {}", e.getMessage());
                 awaitOpen();
             }
         }

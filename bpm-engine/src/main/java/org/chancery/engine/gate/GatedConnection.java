@@ -97,7 +97,7 @@ final class GatedConnection implements InvocationHandler {
         Class<?>[] types = method.getParameterTypes();
         int concurrency = types.length > 0 && types[0] == String.class ? 2 : 1;
         boolean updatable = types.length > concurrency && !args[concurrency].equals(ResultSet.CONCUR_READ_ONLY);
-        refuseIf(updatable, "results that can be changed");
+        refuseIf(updatable, "updatable result sets");
     }
 
     /** Statements without parameters; changing ones are run as prepared ones. */
@@ -115,7 +115,7 @@ final class GatedConnection implements InvocationHandler {
                 new Class<?>[] {DatabaseMetaData.class},
                 (proxy, method, args) -> switch (method.getName()) {
                     case "getConnection" -> self;
-                    case "unwrap" -> throw new SQLException("there is no way round the gate");
+                    case "unwrap" -> throw new SQLException("the gate cannot be bypassed");
                     default -> ReadRows.wrap(call(plain, method, args), Optional.empty());
                 });
     }
@@ -152,7 +152,7 @@ final class GatedConnection implements InvocationHandler {
 
     private void commit() throws SQLException {
         if (broken) {
-            throw new SQLException("A statement failed halfway; this transaction can only be rolled back");
+            throw new SQLException("A statement failed; this transaction can only be rolled back");
         }
         try {
             gate.commit(real, transaction);
@@ -189,7 +189,7 @@ final class GatedConnection implements InvocationHandler {
     }
 
     private Object unwrap(Class<?> type) throws SQLException {
-        refuseIf(type != GateTransaction.class, "reaching round it");
+        refuseIf(type != GateTransaction.class, "unwrapping");
         return transaction;
     }
 

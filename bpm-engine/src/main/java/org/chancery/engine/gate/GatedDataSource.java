@@ -37,7 +37,7 @@ public final class GatedDataSource implements DataSource {
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        throw new SQLFeatureNotSupportedException("the pool knows its user");
+        throw new SQLFeatureNotSupportedException("credentials are configured in the pool");
     }
 
     @Override
@@ -67,7 +67,7 @@ public final class GatedDataSource implements DataSource {
 
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
-        throw new SQLException("there is no way round the gate");
+        throw new SQLException("the gate cannot be bypassed");
     }
 
     @Override

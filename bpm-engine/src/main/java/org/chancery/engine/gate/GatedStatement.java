@@ -80,11 +80,11 @@ final class GatedStatement implements InvocationHandler {
                 parameters.clear();
                 return GatedConnection.call(real, method, args);
             case "executeQuery", "getResultSet", "getGeneratedKeys":
-                throw new SQLFeatureNotSupportedException("The gate does not support results of changes");
+                throw new SQLFeatureNotSupportedException("The gate does not support result sets from write statements");
             case "getConnection":
                 return connection.self();
             case "unwrap":
-                throw new SQLException("there is no way round the gate");
+                throw new SQLException("the gate cannot be bypassed");
             default:
                 return GatedConnection.call(real, method, args);
         }
@@ -123,7 +123,7 @@ final class GatedStatement implements InvocationHandler {
                     "setNString",
                     "setNull" -> {
                 if (args.length > 2 && method.getName().equals("setTimestamp")) {
-                    throw new SQLFeatureNotSupportedException("The gate keeps times in UTC, without a calendar");
+                    throw new SQLFeatureNotSupportedException("The gate stores timestamps in UTC and does not accept a calendar");
                 }
                 parameters.set(index, args[1] instanceof String text ? StorableText.require(text) : args[1]);
                 GatedConnection.call(real, method, args);
@@ -201,7 +201,7 @@ final class GatedStatement implements InvocationHandler {
         StatementRunner runner = connection.runner();
         for (int i = 0; i < counts.length; i++) {
             if (counts[i] < 0) {
-                throw new SQLException("The database does not say whether a statement of the batch found its row");
+                throw new SQLException("The database did not report an update count for a batched statement");
             }
             if (counts[i] > 0) {
                 runner.ran(shape, batch.get(i));
@@ -226,7 +226,7 @@ final class GatedStatement implements InvocationHandler {
 
     private static void refuseText(Object[] args) throws SQLException {
         if (args != null && args.length > 0) {
-            throw new SQLException("a prepared statement takes no further text");
+            throw new SQLException("a prepared statement does not accept an SQL argument");
         }
     }
 

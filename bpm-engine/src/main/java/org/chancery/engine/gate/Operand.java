@@ -19,7 +19,7 @@ sealed interface Operand {
         return switch (this) {
             case Parameter parameter -> kind.normalise(parameters.get(parameter.index()));
             case Constant constant -> kind.normalise(constant.value());
-            case Computed computed -> throw new IllegalStateException("a computed value is read from the database");
+            case Computed computed -> throw new IllegalStateException("a computed value must be read from the database");
         };
     }
 }

@@ -37,7 +37,7 @@ final class PlainStatement implements InvocationHandler {
                 return false;
             case "executeQuery":
                 if (!(shapes.of((String) args[0]) instanceof SqlShape.Read)) {
-                    throw new SQLFeatureNotSupportedException("The gate does not support results of changes");
+                    throw new SQLFeatureNotSupportedException("The gate does not support result sets from write statements");
                 }
                 return read(proxy, method, args);
             case "addBatch", "executeBatch", "executeLargeBatch":
@@ -47,7 +47,7 @@ final class PlainStatement implements InvocationHandler {
             case "getConnection":
                 return gated.self();
             case "unwrap":
-                throw new SQLException("there is no way round the gate");
+                throw new SQLException("the gate cannot be bypassed");
             default:
                 return answer(proxy, method, args);
         }

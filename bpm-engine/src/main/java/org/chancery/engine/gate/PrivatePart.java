@@ -73,7 +73,7 @@ public record PrivatePart(
      */
     public static PrivatePart decode(byte[] plain, Schema schema) {
         if (plain.length < HEADER) {
-            throw new IllegalArgumentException("a private part has at least " + HEADER + " bytes");
+            throw new IllegalArgumentException("a private part must have at least " + HEADER + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(plain);
         byte format = in.get();
@@ -86,7 +86,7 @@ public record PrivatePart(
         try {
             return read(reader, schema);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("a private part is cut short or damaged", e);
+            throw new IllegalArgumentException("the private part is truncated or corrupt", e);
         }
     }
 
@@ -94,7 +94,7 @@ public record PrivatePart(
         List<String> cases = new ArrayList<>();
         for (long i = reader.number(); i > 0; i--) {
             cases.add(Optional.ofNullable(reader.text())
-                    .orElseThrow(() -> new IllegalArgumentException("a case without a number")));
+                    .orElseThrow(() -> new IllegalArgumentException("missing case number")));
         }
         Optional<String> actor = Optional.ofNullable(reader.text());
         byte[] seed = reader.bytes(reader.number());

@@ -40,12 +40,12 @@ final class ReadRows implements InvocationHandler {
             case "getStatement":
                 return statement.orElse(null);
             case "unwrap":
-                throw new SQLException("there is no way round the gate");
+                throw new SQLException("the gate cannot be bypassed");
             case "insertRow", "deleteRow", "moveToInsertRow":
-                throw new SQLFeatureNotSupportedException("The gate does not support results that can be changed");
+                throw new SQLFeatureNotSupportedException("The gate does not support updatable result sets");
             default:
                 if (name.startsWith("update")) {
-                    throw new SQLFeatureNotSupportedException("The gate does not support results that can be changed");
+                    throw new SQLFeatureNotSupportedException("The gate does not support updatable result sets");
                 }
                 return GatedConnection.call(real, method, args);
         }

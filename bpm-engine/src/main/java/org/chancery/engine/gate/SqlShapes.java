@@ -51,14 +51,14 @@ final class SqlShapes {
             return READ;
         }
         if (SelectText.answers(sql)) {
-            throw DmlParser.refused(sql, "a statement either reads or changes rows");
+            throw DmlParser.refused(sql, "a statement must either read or write rows");
         }
         DmlParser dml = new DmlParser(schema, sql);
         return switch (statement(sql)) {
             case Insert insert -> dml.insert(insert);
             case Update update -> dml.update(update);
             case Delete delete -> dml.delete(delete);
-            default -> throw DmlParser.refused(sql, "only select, insert, update and delete pass the gate");
+            default -> throw DmlParser.refused(sql, "only select, insert, update and delete are supported");
         };
     }
 
@@ -66,7 +66,7 @@ final class SqlShapes {
         try {
             return new CCJSqlParser(new StringProvider(sql)).Statement();
         } catch (ParseException | RuntimeException e) {
-            throw new SQLFeatureNotSupportedException("The gate cannot read this statement: " + sql, e);
+            throw new SQLFeatureNotSupportedException("The gate cannot parse this statement: " + sql, e);
         }
     }
 }

@@ -32,7 +32,7 @@ final class StatementRunner {
             case SqlShape.KeyedDelete delete ->
                 images.add(RowImage.delete(
                         delete.table(), values(delete.table(), delete.table().key(), delete.key(), parameters)));
-            default -> throw new IllegalStateException("not a statement by key");
+            default -> throw new IllegalStateException("not a keyed statement");
         }
     }
 
@@ -95,7 +95,7 @@ final class StatementRunner {
                 }
                 yield keys.size();
             }
-            default -> throw new IllegalStateException("not a statement by predicate");
+            default -> throw new IllegalStateException("not a predicate statement");
         };
     }
 

@@ -67,6 +67,6 @@ public final class VersionInForce {
     private static EngineException refusal(SQLException e) {
         return GateRefused.reason(e)
                 .or(() -> DatabaseAway.reason(e))
-                .orElseGet(() -> new EngineException.Failed("version of the schema: " + e.getMessage(), e));
+                .orElseGet(() -> new EngineException.Failed("schema version: " + e.getMessage(), e));
     }
 }

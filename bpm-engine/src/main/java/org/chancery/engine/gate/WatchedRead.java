@@ -37,11 +37,11 @@ final class WatchedRead implements InvocationHandler {
                     throw e;
                 }
             case "executeUpdate", "executeLargeUpdate", "addBatch", "executeBatch", "executeLargeBatch":
-                throw new SQLException("this statement reads");
+                throw new SQLException("this statement is read-only");
             case "getConnection":
                 return connection.self();
             case "unwrap":
-                throw new SQLException("there is no way round the gate");
+                throw new SQLException("the gate cannot be bypassed");
             default:
                 return answer(proxy, method, args);
         }

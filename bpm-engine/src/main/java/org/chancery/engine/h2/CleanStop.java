@@ -52,11 +52,11 @@ final class CleanStop {
             return;
         }
         if (isInUse()) {
-            LOG.warn("The database in {} is still open after its stop; what it lacks will be replayed", folder);
+            LOG.warn("The database in {} is still open after shutdown; missing records will be replayed", folder);
         } else if (!isWhole()) {
             LOG.warn(
-                    "H2 gave up the database in {} before all was written (engine.trace.db there may say why);"
-                            + " what it lacks will be replayed",
+                    "H2 closed the database in {} without writing all changes (see engine.trace.db there);"
+                            + " missing records will be replayed",
                     folder);
         } else {
             sync(Files.write(folder.resolve(MARK), new byte[0]));

@@ -109,14 +109,14 @@ public final class H2Folder {
         }
         if (saved.isPresent() && saved.equals(version())) {
             LOG.warn(
-                    "This node was killed, or the power cut. Its database in {} goes on from its last save point, and the"
+                    "Unclean shutdown detected. The database in {} was rolled back to its last savepoint, and the"
                             + " rest is replayed from the ledger; nothing is lost",
                     folder);
             return saved;
         }
         deleteUnclean();
         LOG.warn(
-                "This node was killed, or the power cut, and its database in {} has no save point that can be trusted."
+                "Unclean shutdown detected, and the database in {} has no usable savepoint."
                         + " It was moved to {} and is rebuilt from the ledger; nothing is lost",
                 folder,
                 moveAside(UNCLEAN));
@@ -150,7 +150,7 @@ public final class H2Folder {
     /** Leaves no database, so that the next opening makes an empty one. */
     public void moveDamagedAside(Exception why) throws IOException {
         LOG.warn(
-                "The database in {} does not open ({}); it was moved to {} and is rebuilt from the ledger",
+                "The database in {} cannot be opened ({}); it was moved to {} and is rebuilt from the ledger",
                 folder,
                 why.getMessage(),
                 moveAside(DAMAGED));

@@ -70,7 +70,7 @@ public final class H2Pool extends HikariDataSource {
                 return open(folder, betweenSavePoints);
             }
         } catch (IOException | SQLException e) {
-            throw new IllegalStateException("cannot prepare the database folder " + path, e);
+            throw new IllegalStateException("cannot prepare the database directory " + path, e);
         }
     }
 
@@ -135,7 +135,7 @@ public final class H2Pool extends HikariDataSource {
                 folder.closed();
             }
         } catch (IOException | SQLException e) {
-            LOG.warn("That the database was closed could not be noted; its last entries will be replayed", e);
+            LOG.warn("Cannot mark the database as cleanly closed; its last entries will be replayed", e);
         }
     }
 

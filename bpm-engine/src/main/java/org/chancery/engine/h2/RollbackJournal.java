@@ -110,7 +110,7 @@ final class RollbackJournal implements AutoCloseable {
     private void giveUp(IOException why) throws IOException {
         delete();
         LOG.warn(
-                "{} cannot be written ({}). Nothing is lost; should this node be killed before it can, its database is"
+                "{} cannot be written ({}). Nothing is lost; if this node crashes in the meantime, its database is"
                         + " rebuilt from the ledger",
                 path,
                 why.toString());
@@ -187,7 +187,7 @@ final class RollbackJournal implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.allocate(size);
         while (bytes.hasRemaining()) {
             if (channel.read(bytes, position + bytes.position()) < 0) {
-                throw new EOFException("it ends before byte " + (position + size));
+                throw new EOFException("end of file before byte " + (position + size));
             }
         }
         return bytes.flip();

@@ -50,14 +50,14 @@ final class SavePoints implements AutoCloseable {
             while (!stop.await(each.toNanos(), TimeUnit.NANOSECONDS)) {
                 if (store.getMvStore().isClosed()) {
                     LOG.warn(
-                            "H2 gave up its file (engine.trace.db beside it may say why), which gets no more save points."
-                                    + " Nothing is lost; start this node again soon, and it goes on from the last one");
+                            "H2 closed its file after an error (see engine.trace.db), so no more savepoints are created."
+                                    + " Nothing is lost; restart this node soon to recover from the last one");
                     return;
                 }
                 try {
                     take();
                 } catch (IOException | MVStoreException e) {
-                    LOG.debug("No save point this time; a start after a kill replays more", e);
+                    LOG.debug("Savepoint skipped; crash recovery will replay more records", e);
                 }
             }
         } catch (InterruptedException e) {

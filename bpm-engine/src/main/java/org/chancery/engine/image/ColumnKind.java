@@ -49,7 +49,7 @@ public enum ColumnKind {
             case "bytea", "binary large object", "binary varying" -> BYTES;
             default ->
                 throw new IllegalStateException(
-                        "Column " + table + "." + column + " has type " + typeName + ", which images cannot hold");
+                        "Column " + table + "." + column + " has type " + typeName + ", which row images do not support");
         };
     }
 
@@ -136,7 +136,7 @@ public enum ColumnKind {
             case Instant instant -> instant.getEpochSecond() * MICROS + instant.getNano() / 1000;
             default ->
                 throw new IllegalArgumentException(
-                        "not a time: " + value.getClass().getName());
+                        "not a timestamp: " + value.getClass().getName());
         };
     }
 
@@ -150,6 +150,6 @@ public enum ColumnKind {
         if (value instanceof String text) {
             return text;
         }
-        throw new IllegalArgumentException("cannot hold a " + value.getClass().getName());
+        throw new IllegalArgumentException("unsupported value type: " + value.getClass().getName());
     }
 }

@@ -76,7 +76,7 @@ final class IdCode {
         }
         long generator = head / WAYS - 1;
         if (generator >= generators.size() || head % WAYS == WHOLE) {
-            throw new IllegalArgumentException("an id is damaged");
+            throw new IllegalArgumentException("corrupt id");
         }
         if (generator < 0) {
             generators.add(in.fixed());

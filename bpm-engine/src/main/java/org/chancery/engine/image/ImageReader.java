@@ -43,7 +43,7 @@ public final class ImageReader {
             }
             return images;
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("row images are cut short or damaged", e);
+            throw new IllegalArgumentException("row images are truncated or corrupt", e);
         }
     }
 
@@ -126,7 +126,7 @@ public final class ImageReader {
 
     private String text(int depth) {
         if (depth > MAX_IDS) {
-            throw new IllegalArgumentException("a text of more than " + MAX_IDS + " ids");
+            throw new IllegalArgumentException("a string contains more than " + MAX_IDS + " ids");
         }
         long head = number();
         if (head == ImageWriter.NULL) {
@@ -154,12 +154,12 @@ public final class ImageReader {
                 return value;
             }
         }
-        throw new IllegalArgumentException("a number runs over 64 bits");
+        throw new IllegalArgumentException("a number exceeds 64 bits");
     }
 
     public byte[] bytes(long length) {
         if (length < 0 || length > in.remaining()) {
-            throw new IllegalArgumentException("there are not " + length + " bytes left");
+            throw new IllegalArgumentException("fewer than " + length + " bytes left");
         }
         byte[] bytes = new byte[(int) length];
         in.get(bytes);
@@ -173,7 +173,7 @@ public final class ImageReader {
 
     private static int size(long number) {
         if (number < 0 || number > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("a length of " + number + " is not possible");
+            throw new IllegalArgumentException("a length of " + number + " is out of range");
         }
         return (int) number;
     }

@@ -55,7 +55,7 @@ public final class RowBytes {
                 values[i] = in.get() == NULL ? null : value(table.kind(i), in);
             }
         } catch (BufferUnderflowException | NegativeArraySizeException e) {
-            throw new IllegalArgumentException("a row of " + table.name() + " is cut short or damaged", e);
+            throw new IllegalArgumentException("a row of " + table.name() + " is truncated or corrupt", e);
         }
         return values;
     }

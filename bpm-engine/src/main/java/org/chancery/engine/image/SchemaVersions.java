@@ -82,7 +82,7 @@ public final class SchemaVersions {
             indexes.add(index.group(2));
         } else {
             throw new IllegalArgumentException("Version " + version + " of the schema may only add tables, columns"
-                    + " that can be null, and indexes that refuse no older row: " + sql);
+                    + " that are nullable, and indexes that existing rows cannot violate: " + sql);
         }
     }
 

@@ -36,7 +36,7 @@ public final class SetHash {
             digest = MessageDigest.getInstance("SHA-256");
             stream = Cipher.getInstance("AES/CTR/NoPadding");
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256 and AES", e);
+            throw new IllegalStateException("SHA-256 or AES is not available", e);
         }
     }
 

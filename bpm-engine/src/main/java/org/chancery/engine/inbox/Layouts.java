@@ -113,7 +113,7 @@ final class Layouts {
                 found = read.get();
             } catch (RuntimeException e) {
                 throwIfOfDatabase(e);
-                LOG.warn("A model or form of {} cannot be read; inboxes list its tasks plainly", key, e);
+                LOG.warn("A model or form of {} cannot be read; inboxes list its tasks without columns", key, e);
                 found = plain;
             }
             known.put(key, found);

@@ -102,7 +102,7 @@ final class PersonMarks {
                             .getInt()
                     >>> Byte.SIZE;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
+            throw new IllegalStateException("HMAC-SHA-256 is not available", e);
         }
     }
 }

@@ -198,7 +198,7 @@ final class SavedFilters {
                     try {
                         return JSON.readValue(text, Content.class);
                     } catch (JsonProcessingException e) { // its message quotes the text
-                        throw new IllegalStateException("the filter " + kept.id() + " was not kept as JSON");
+                        throw new IllegalStateException("the filter " + kept.id() + " is not valid JSON");
                     }
                 });
     }

@@ -22,7 +22,7 @@ record Told(long entry, JsonNode head, JsonNode own) {
             JsonNode head = JSON.readTree(leaf.publicPart());
             JsonNode transitions = head.has("transitionsHash")
                     ? JSON.readTree(opening.apply(leaf)
-                            .orElseThrow(() -> new IOException("its private part does not open"))
+                            .orElseThrow(() -> new IOException("its private part cannot be decrypted"))
                             .details())
                     : head.path("transitions");
             return transitions

@@ -34,7 +34,7 @@ public final class LoginDesk implements Logins {
     @Override
     public void note(Report report) {
         if (report.entries().isEmpty() || report.entries().size() > MOST_AT_ONCE) {
-            throw new IllegalArgumentException("a report has 1 to " + MOST_AT_ONCE + " entries");
+            throw new IllegalArgumentException("a report must have 1 to " + MOST_AT_ONCE + " entries");
         }
         LoginSeals seals = LoginSeals.making(
                 keys,

@@ -111,7 +111,7 @@ final class NodeRegister {
         try {
             return JSON.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("texts can be written", e);
+            throw new IllegalStateException("cannot serialise a register value", e);
         }
     }
 
@@ -119,7 +119,7 @@ final class NodeRegister {
         try {
             return JSON.readValue(value, TEXTS);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a register of ours can be read", e);
+            throw new IllegalStateException("cannot parse a register value", e);
         }
     }
 }

@@ -59,7 +59,7 @@ record Message(String id, String name, Leaf leaf, int place, String recipient, M
                 .flatMap(leaf -> in(from, leaf, envelope.id()).stream())
                 .filter(message -> ShardMarks.ofCase(message.recipient()).equals(envelope.shard()))
                 .findFirst()
-                .orElseThrow(() -> new EngineException.Failed("no record tells of the message " + envelope.id(), null));
+                .orElseThrow(() -> new EngineException.Failed("no record contains the message " + envelope.id(), null));
     }
 
     private static Optional<Message> in(ShardCopy from, Leaf leaf, String id) {
@@ -86,7 +86,7 @@ record Message(String id, String name, Leaf leaf, int place, String recipient, M
         JsonNode told = to.transitions(answer).stream()
                 .filter(one -> is(one, RECEIVED, id) || is(one, REFUSED, id))
                 .findFirst()
-                .orElseThrow(() -> new EngineException.Failed("no record answers the message " + id, null));
+                .orElseThrow(() -> new EngineException.Failed("no record contains the outcome of message " + id, null));
         return Optional.ofNullable(told.path("reason").textValue());
     }
 

@@ -122,7 +122,7 @@ public final class PostRound implements Runnable {
         } catch (RuntimeException e) {
             if (failed.add(what) && !failedBefore.contains(what)) {
                 LOG.warn(
-                        "The post of {} is held up at {}. Nothing is lost; it is tried again",
+                        "Message delivery in {} is blocked by {}. Nothing is lost; it will be retried",
                         shard.name(),
                         what,
                         NeutralFailure.of(e));

@@ -47,7 +47,7 @@ public final class SendMessage implements JavaDelegate {
                 .toUpperCase(Locale.ROOT);
         Mailboxes.Envelope envelope = new Mailboxes.Envelope(
                 RecordId.text(UUID.randomUUID()),
-                cases.apply(execution).orElseThrow(() -> new IllegalStateException("only cases send messages")),
+                cases.apply(execution).orElseThrow(() -> new IllegalStateException("only cases can send messages")),
                 ShardMarks.ofCase(recipient));
         new Mailboxes(connection).post(envelope);
         CaseTransitions sender =

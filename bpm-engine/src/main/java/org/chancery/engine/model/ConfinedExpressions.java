@@ -31,7 +31,7 @@ public final class ConfinedExpressions extends JuelExpressionManager {
     @Override
     public Expression createExpression(String expression) {
         Expressions.refused(expression).ifPresent(part -> {
-            throw new ProcessEngineException("Expression '" + expression + "' is refused at '" + part
+            throw new ProcessEngineException("Expression '" + expression + "' is rejected at '" + part
                     + "': only variables, literals and operators are allowed");
         });
         return super.createExpression(expression);

@@ -37,7 +37,7 @@ public final class ConfinedScripts extends DefaultScriptEngineResolver {
     @Override
     public ScriptEngine getScriptEngine(String language, boolean resolveFromCache) {
         if (!FEEL.equals(language)) {
-            throw new ProcessEngineException("Scripts in '" + language + "' are refused: FEEL is the only language");
+            throw new ProcessEngineException("Scripts in '" + language + "' are not allowed: only FEEL is supported");
         }
         return super.getScriptEngine(language, resolveFromCache);
     }
@@ -60,7 +60,7 @@ public final class ConfinedScripts extends DefaultScriptEngineResolver {
         }
 
         private static ProcessEngineException elsewhere(String where) {
-            return new ProcessEngineException("The script in '" + where + "' is refused: it stands outside the model");
+            return new ProcessEngineException("The script in '" + where + "' is not allowed: scripts must be inline");
         }
     }
 

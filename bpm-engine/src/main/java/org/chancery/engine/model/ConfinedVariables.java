@@ -40,7 +40,7 @@ public final class ConfinedVariables extends StringValueSerializer {
     @Override
     public void writeValue(StringValue value, ValueFields fields) {
         if (value.getValue() != null && value.getValue().length() > MAX_TEXT) {
-            throw new BadUserRequestException("A variable holds at most " + MAX_TEXT + " characters, this has "
+            throw new BadUserRequestException("A variable can hold at most " + MAX_TEXT + " characters, but this one has "
                     + value.getValue().length());
         }
         super.writeValue(value, fields);

@@ -41,6 +41,6 @@ final class DecisionResults extends AbstractTypedValueSerializer<ObjectValue> {
 
     @Override
     public ObjectValue readValue(ValueFields fields, boolean deserialize, boolean asTransient) {
-        throw new IllegalStateException("a decision's result is not stored");
+        throw new IllegalStateException("decision results are not stored");
     }
 }

@@ -150,7 +150,7 @@ public final class DeployedFiles {
         try {
             return TextFile.texts(content);
         } catch (TextFile.Unreadable e) {
-            LOG.warn("The texts of {} cannot be read ({}); screens show ids instead", name, e.getMessage());
+            LOG.warn("The message bundle {} cannot be read ({}); screens show ids instead", name, e.getMessage());
             return Map.of();
         }
     }

@@ -35,7 +35,7 @@ public final class Rehearsal {
                     .eval("not(1 + 1 > 2 or \"a\" = \"b\")");
         } catch (ScriptException | RuntimeException e) {
             LOG.info(
-                    "Models are read when they are first used: {}", e.getClass().getName());
+                    "Cache warm-up failed; models will be loaded on first use: {}", e.getClass().getName());
         }
     }
 }

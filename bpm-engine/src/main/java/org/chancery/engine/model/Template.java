@@ -35,7 +35,7 @@ public sealed interface Template extends Work {
             String number = prefix
                     + String.format(Locale.ROOT, "%06d", context.registers().next(name));
             if (!context.registers().enter(name, number, context.caseNumber())) {
-                throw new IllegalStateException("the register " + register + " has this number already");
+                throw new IllegalStateException("the register " + register + " already contains this number");
             }
             context.set(numberIn, number);
         }

@@ -64,7 +64,7 @@ final class TextFile {
         try {
             properties.load(new StringReader(file));
         } catch (IOException e) {
-            throw new UncheckedIOException("memory is always readable", e);
+            throw new UncheckedIOException("cannot read from a string", e);
         }
         Map<String, String> texts = new HashMap<>();
         properties.forEach((key, value) -> texts.put(key.toString(), value.toString()));

@@ -87,9 +87,9 @@ public final class Courier implements Runnable {
             } while (more);
             settle();
         } catch (EngineException e) {
-            LOG.info("Notices for the channel {} wait: {}", channel.name(), e.toString());
+            LOG.info("Notifications for channel {} are delayed: {}", channel.name(), e.toString());
         } catch (RuntimeException e) {
-            LOG.error("Notices for the channel {} wait; it is tried again", channel.name(), e);
+            LOG.error("Notifications for channel {} are delayed and will be retried", channel.name(), e);
         } finally {
             away.set(false);
         }
@@ -146,7 +146,7 @@ public final class Courier implements Runnable {
             return Objects.requireNonNull(channel.send(letter));
         } catch (RuntimeException | LinkageError e) { // what it says may quote the address
             LOG.error(
-                    "The channel {} failed with {}; the notice is not sent again",
+                    "Channel {} failed with {}; the notification will not be retried",
                     channel.name(),
                     e.getClass().getName());
             return Outcome.UNKNOWN;

@@ -82,7 +82,7 @@ final class BatchWork implements Runnable {
                 any = running().stream().map(this::turn).reduce(false, Boolean::logicalOr);
             }
         } catch (EngineException e) {
-            LOG.info("Batches go on later: {}", e.toString());
+            LOG.info("Batch processing will resume later: {}", e.toString());
         } finally {
             working.set(false);
         }
@@ -129,7 +129,7 @@ final class BatchWork implements Runnable {
     private boolean failed(Kept kept, Placed item, EngineException refusal) {
         if (refusal instanceof EngineException.Failed) {
             LOG.warn(
-                    "Item {} of the batch {} failed", item.place(), kept.batch().id(), refusal);
+                    "Item {} of batch {} failed", item.place(), kept.batch().id(), refusal);
         }
         String code = refusal instanceof EngineException.InvalidInput unfit
                 ? unfit.problems().getFirst().code()

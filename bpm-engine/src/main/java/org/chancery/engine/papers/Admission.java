@@ -38,11 +38,11 @@ record Admission(DocumentRules rules) {
         try {
             found = rules.scanner().get().scan(content);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("A document of case {} was refused, since it could not be scanned: {}", caseNumber, e.toString());
+            LOG.warn("Rejected a document for case {} because it could not be scanned: {}", caseNumber, e.toString());
             throw new NotPermitted("paper.not-scanned", Map.of());
         }
         if (found.isPresent()) {
-            LOG.warn("A document of case {} was refused: the scanner found {}", caseNumber, found.get());
+            LOG.warn("Rejected a document for case {}: the scanner found {}", caseNumber, found.get());
             throw new NotPermitted("paper.infected", Map.of("found", found.get()));
         }
         return true;

@@ -76,7 +76,7 @@ record Contents(Folders folders, Ledger ledger, Function<Leaf, Optional<PrivateP
     }
 
     private byte[] sealed(UUID record) {
-        String failure = "the record " + RecordId.text(record) + " does not give its part of a document";
+        String failure = "the record " + RecordId.text(record) + " does not contain the expected document part";
         PrivatePart part = ledger.find(record)
                 .map(committed -> ledger.leaf(committed.index()))
                 .flatMap(opening)

@@ -128,7 +128,7 @@ record Documents(Folders folders, Inspection inspection, Contents contents, Admi
                 .orElseThrow(() -> new NotPermitted("paper.not-shown", Map.of()));
         if (!JointKey.commitment(HexFormat.of().parseHex(document.salt()), bytes)
                 .equals(document.commitment())) {
-            throw new EngineException.Failed("the document " + id + " is not what its record commits to", null);
+            throw new EngineException.Failed("the document " + id + " does not match the commitment in its record", null);
         }
         return new Content(document.name(), document.type(), bytes);
     }

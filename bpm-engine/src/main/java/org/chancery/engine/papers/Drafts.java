@@ -199,7 +199,7 @@ record Drafts(Folders folders, Tasks tasks, DeployedFiles files, Pace pace) {
         try {
             return JSON.writeValueAsBytes(value);
         } catch (IOException e) { // its message may quote what was typed
-            throw new IllegalArgumentException("a draft holds JSON values only");
+            throw new IllegalArgumentException("a draft may contain only JSON values");
         }
     }
 }

@@ -39,7 +39,7 @@ public final class JointKey {
     /** @param keys by person id, at least one */
     public JointKey(Map<String, byte[]> keys) {
         if (keys.isEmpty()) {
-            throw new IllegalArgumentException("nobody's key would be known to everybody");
+            throw new IllegalArgumentException("at least one subject key is required");
         }
         persons = new TreeSet<>(keys.keySet());
         byte[] chain = bytes("chancery papers 1");
@@ -65,7 +65,7 @@ public final class JointKey {
             out.write(nonce);
             out.write(cipher(Cipher.ENCRYPT_MODE, nonce, place).doFinal(plain));
         } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM is not available", e);
         }
         return sealed.toByteArray();
     }
@@ -90,7 +90,7 @@ public final class JointKey {
         } catch (AEADBadTagException e) {
             return Optional.empty();
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new EngineException.Failed(place + " is not as it was sealed", e);
+            throw new EngineException.Failed(place + " has malformed ciphertext", e);
         }
     }
 
@@ -99,7 +99,7 @@ public final class JointKey {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(ciphertext))) {
             return persons(in);
         } catch (IOException e) {
-            throw new EngineException.Failed("a paper does not say for whom it is sealed", e);
+            throw new EngineException.Failed("the ciphertext has no valid subject list", e);
         }
     }
 
@@ -135,7 +135,7 @@ public final class JointKey {
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             return mac.doFinal(content);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
+            throw new IllegalStateException("HMAC-SHA-256 is not available", e);
         }
     }
 

@@ -33,7 +33,7 @@ final class Names {
                     .filter(JsonNode::isTextual)
                     .map(JsonNode::asText);
         } catch (JsonProcessingException e) { // its message quotes the entry
-            throw new IllegalStateException("an entry of a list was not kept as JSON");
+            throw new IllegalStateException("a list entry is not valid JSON");
         }
     }
 

@@ -103,7 +103,7 @@ public final class RegisterTables implements Registers {
 
     private static void requireFits(String key) {
         if (key.length() > MAX_KEY) {
-            throw new IllegalArgumentException("a key of " + key.length() + " characters, at most " + MAX_KEY);
+            throw new IllegalArgumentException("a key of " + key.length() + " characters exceeds the maximum of " + MAX_KEY);
         }
     }
 

@@ -11,7 +11,7 @@ public final class Divergence extends RuntimeException {
     public Divergence(long leaf, String what, Throwable cause) {
         super(
                 "Database and ledger diverge at leaf " + leaf + ": " + what
-                        + ". The node stays closed; stop it, move its database away and start it again to rebuild it"
+                        + ". The node rejects writes; stop it, move its database aside and restart it to rebuild the database"
                         + " from the ledger",
                 cause);
         this.leaf = leaf;
@@ -21,7 +21,7 @@ public final class Divergence extends RuntimeException {
     static Divergence unreadable(long leaf, Exception cause) {
         return new Divergence(
                 "Leaf " + leaf + " of the ledger cannot be read here: " + cause.getMessage()
-                        + ". The node stays closed; restore its ledger and keys from another voter",
+                        + ". The node rejects writes; restore its ledger and keys from another voter",
                 leaf,
                 cause);
     }
@@ -30,7 +30,7 @@ public final class Divergence extends RuntimeException {
     static Divergence newerFormat(long leaf) {
         return new Divergence(
                 "Leaf " + leaf + " of the ledger was written by a newer version of Chancery, which this version does"
-                        + " not read; nothing is damaged or changed. The node stays closed; start it with the version"
+                        + " not read; nothing is damaged or changed. The node rejects writes; start it with the version"
                         + " of the other nodes",
                 leaf,
                 null);
@@ -39,8 +39,8 @@ public final class Divergence extends RuntimeException {
     /** The same, where the ledger goes over to a version of the schema that did not come with this program. */
     static Divergence unknownSchema(long leaf, int version) {
         return new Divergence(
-                "Leaf " + leaf + " of the ledger puts version " + version + " of the schema in force, which this"
-                        + " program does not have; nothing is damaged or lost. The node stays closed; start it with"
+                "Leaf " + leaf + " of the ledger activates version " + version + " of the schema, which this"
+                        + " release does not support; nothing is damaged or lost. The node rejects writes; start it with"
                         + " the release of Chancery that wrote this leaf, or a newer one",
                 leaf,
                 null);

@@ -89,7 +89,7 @@ public final class Genesis {
         long end = System.nanoTime() + patienceMillis * 1_000_000;
         if (awaitBeginning(ledger, end).isEmpty()) {
             LOG.info(
-                    "The database is empty; the ledger fills it, which has {} leaves",
+                    "The database is empty and will be rebuilt from the ledger's {} leaves",
                     ledger.head().size());
             empty(connection, gate);
             return;

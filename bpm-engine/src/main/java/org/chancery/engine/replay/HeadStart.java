@@ -83,9 +83,9 @@ public final class HeadStart {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (Divergence notOurs) {
-                LOG.debug("The keeper refuses this database", notOurs);
+                LOG.debug("Skipping the snapshot; recovery will reject this database", notOurs);
             } catch (SQLException | RuntimeException | OutOfMemoryError e) {
-                LOG.warn("The database could not be filled from a snapshot; the ledger is replayed instead", e);
+                LOG.warn("The database could not be loaded from a snapshot; the ledger is replayed instead", e);
             }
         });
     }
@@ -200,7 +200,7 @@ public final class HeadStart {
             folder.add(size, part -> line.fetch(other, size, part));
             return true;
         } catch (IOException e) {
-            LOG.warn("{} does not hand over its snapshot of {} entries: {}", other, size, e.getMessage());
+            LOG.warn("Cannot download from {} its snapshot of {} entries: {}", other, size, e.getMessage());
             return false;
         }
     }
@@ -218,7 +218,7 @@ public final class HeadStart {
     private Optional<RecordedState.Told> told(long size) throws InterruptedException {
         Optional<RecordedState.Told> told = new RecordedState(ledger, size).await(size + LATE * every, waitingEnds);
         if (told.isEmpty()) {
-            LOG.info("Of the state after {} entries the ledger does not tell; its snapshot is not used", size);
+            LOG.info("The ledger has no state hash for {} entries; that snapshot is not used", size);
         }
         return told;
     }
@@ -231,11 +231,11 @@ public final class HeadStart {
                     (schema, taker) -> SnapshotFile.read(
                             folder.file(size), ledger.leaf(size - 1).id(), schema, ledger.cipher(), taker));
             LOG.info(
-                    "The state after {} entries was taken from a snapshot of {}; its hash is the ledger's", size, from);
+                    "The state after {} entries was loaded from a snapshot of {}; its hash matches the ledger", size, from);
         } catch (IOException | RuntimeException | LinkageError | OutOfMemoryError e) { // whatever a file makes happen
             remove(size);
             if (state.isLost()) {
-                throw new IllegalStateException("the state beside the database cannot be written", e);
+                throw new IllegalStateException("the ledger state file cannot be written", e);
             }
             if (e instanceof LedgerState.Contradicted) {
                 disputed.add(size);
@@ -263,7 +263,7 @@ public final class HeadStart {
             try {
                 long rows = new RowLoad(database, connection, gate.schema(), state).load();
                 LOG.info(
-                        "The database was filled with {} rows as the ledger's first {} entries give them; {} more are"
+                        "The database was loaded with {} rows from the ledger's first {} entries; {} more are"
                                 + " replayed",
                         rows,
                         state.size(),

@@ -157,7 +157,7 @@ public final class Keeper implements AutoCloseable {
         Throwable last = failure;
         if (last == null && isAheadOfLedger() && gate.anotherLeads()) {
             return new EngineException.Failed(
-                    "the database holds " + gate.held().below() + " leaves, this node's ledger has got only "
+                    "the database holds " + gate.held().below() + " leaves, but this node's ledger has only "
                             + ledgerSize,
                     null);
         }
@@ -243,9 +243,9 @@ public final class Keeper implements AutoCloseable {
 
     private void tell(Throwable why) {
         if (tenure.isOver()) {
-            LOG.warn("The database is not back yet: {}", why.getMessage());
+            LOG.warn("The database is still unavailable: {}", why.getMessage());
         } else {
-            LOG.warn("The gate could not be opened; trying again", why);
+            LOG.warn("The gate could not be opened; retrying", why);
         }
     }
 
@@ -296,10 +296,10 @@ public final class Keeper implements AutoCloseable {
         boolean low = ledger.disk().isLow();
         if (low && !full) {
             LOG.error(
-                    "The disk is nearly full: {}. What is there can be read; writing goes on by itself once there is room",
+                    "The disk is nearly full: {}. Reads still work; writes resume automatically when space is freed",
                     ledger.disk().words());
         } else if (!low && full) {
-            LOG.info("The disk has room again");
+            LOG.info("Disk space is available again");
         }
         full = low;
         return !low;
@@ -365,7 +365,7 @@ public final class Keeper implements AutoCloseable {
             gate.changed();
         }
         if (stopped) {
-            throw new InterruptedException("closed while it replayed");
+            throw new InterruptedException("closed during replay");
         }
     }
 
@@ -389,7 +389,7 @@ public final class Keeper implements AutoCloseable {
         wake.release();
         try {
             if (!thread.join(ENDING)) {
-                LOG.warn("The keeper of the gate still waits for the ledger; it ends when that has answered");
+                LOG.warn("The recovery thread is still waiting for the ledger; it will stop when the ledger responds");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

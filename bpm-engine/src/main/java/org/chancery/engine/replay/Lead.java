@@ -98,7 +98,7 @@ final class Lead {
             }
             if (able) {
                 LOG.warn(
-                        "This node leads and gets nothing recorded; its disk may be slow. It leaves the lead to another");
+                        "This node is the leader but cannot commit; its disk may be slow. Handing over leadership");
             }
             pauseEnds = System.nanoTime() + PAUSE.toNanos();
         }
@@ -133,7 +133,7 @@ final class Lead {
             members.mayLead(false);
             members.handOver();
         } catch (RuntimeException e) { // whatever it was, the others manage without
-            LOG.info("The lead was not handed over, the others elect a leader: {}", e.getMessage());
+            LOG.info("Leadership transfer failed; the other nodes will elect a leader: {}", e.getMessage());
         }
     }
 }

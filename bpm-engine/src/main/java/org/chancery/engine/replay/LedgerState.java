@@ -165,7 +165,7 @@ final class LedgerState implements AutoCloseable {
         private static final long serialVersionUID = 1;
 
         private Contradicted() {
-            super("its rows are not those of which the ledger tells");
+            super("its rows do not match the hash in the ledger");
         }
     }
 
@@ -248,7 +248,7 @@ final class LedgerState implements AutoCloseable {
             return false;
         }
         if (stopped) {
-            throw new IllegalStateException("the ledger's state is closed");
+            throw new IllegalStateException("the ledger state store is closed");
         }
         for (RowImage image : images.of(size)) {
             apply(image);
@@ -272,7 +272,7 @@ final class LedgerState implements AutoCloseable {
         byte[] key = RowBytes.key(table, image.key());
         byte[] before = rows.map.get(key);
         if ((before == null) != (image.change() == Change.INSERT)) {
-            throw new Altered("leaf " + size + " does not follow: " + image.change() + " in " + table.name()
+            throw new Altered("leaf " + size + " does not apply: " + image.change() + " in " + table.name()
                     + (before == null ? " found no row" : " found a row"));
         }
         if (image.change() == Change.DELETE) {
@@ -348,7 +348,7 @@ final class LedgerState implements AutoCloseable {
      */
     synchronized void requireSound(String table) {
         if (!tables.get(table).isSound()) {
-            throw new Altered("what is kept of " + table + " was altered");
+            throw new Altered("the stored state of " + table + " was altered");
         }
     }
 

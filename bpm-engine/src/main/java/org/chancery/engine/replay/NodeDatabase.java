@@ -36,8 +36,8 @@ public final class NodeDatabase {
             return PostgresPool.open(where);
         } catch (NodeLock.Taken e) {
             throw new EngineConfig.Database.Unusable(
-                    "The database " + where.url() + " is in use by another node, and belongs to one alone. Nothing was"
-                            + " started or changed; stop that node, or name another database.",
+                    "The database " + where.url() + " is in use by another node and cannot be shared. Nothing was"
+                            + " started or changed; stop that node, or configure another database.",
                     e);
         } catch (SQLException | IllegalArgumentException | HikariPool.PoolInitializationException e) {
             throw unusable(where, e);

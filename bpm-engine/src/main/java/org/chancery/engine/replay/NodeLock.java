@@ -48,7 +48,7 @@ final class NodeLock implements AutoCloseable {
         private static final long serialVersionUID = 1;
 
         private Taken(SQLException cause) {
-            super("another node uses this database, or connections of before still do", LOCK_NOT_AVAILABLE, cause);
+            super("the database is in use by another node or by stale connections", LOCK_NOT_AVAILABLE, cause);
         }
     }
 
@@ -116,7 +116,7 @@ final class NodeLock implements AutoCloseable {
             rest(millis);
         }
         if (!taken) {
-            throw new SQLTransientConnectionException("the database does not answer");
+            throw new SQLTransientConnectionException("the database is not responding");
         }
     }
 

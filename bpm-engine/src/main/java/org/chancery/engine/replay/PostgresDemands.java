@@ -50,15 +50,15 @@ final class PostgresDemands {
         /** Why it will not do, if it will not. */
         Optional<String> unfit() {
             if (version < OLDEST * MAJOR) {
-                return Optional.of("its server is PostgreSQL " + version / MAJOR + "; name one of version " + OLDEST
+                return Optional.of("its server is PostgreSQL " + version / MAJOR + "; use version " + OLDEST
                         + " or newer");
             }
             if (standby) {
-                return Optional.of("its server only follows another one; name that one");
+                return Optional.of("its server is a read-only replica; use the primary");
             }
             return UTF8.equals(encoding)
                     ? Optional.empty()
-                    : Optional.of("its encoding is " + encoding + "; name one that was created with UTF8");
+                    : Optional.of("its encoding is " + encoding + "; use a database created with UTF8");
         }
     }
 
@@ -69,13 +69,13 @@ final class PostgresDemands {
             return Optional.empty();
         }
         if (!SchemaScripts.exists(connection)) {
-            return Optional.of("it holds tables of another program, such as "
-                    + found.names().iterator().next() + "; name an empty one");
+            return Optional.of("it contains tables of another application, such as "
+                    + found.names().iterator().next() + "; use an empty database");
         }
         return found.differsFrom(OURS.computeIfAbsent(SchemaChanges.made(connection), PostgresDemands::made))
                 .map(table ->
-                        "its table " + table + " is not as this version of Chancery makes it; drop the database and"
-                                + " create it anew, and the ledger rebuilds it");
+                        "its table " + table + " does not match this version of Chancery; drop the database and"
+                                + " recreate it, and it will be rebuilt from the ledger");
     }
 
     private static LiveTables made(int version) {

@@ -144,7 +144,7 @@ final class PostgresPool extends HikariDataSource {
         try {
             lock.close();
         } catch (SQLException e) {
-            LOG.info("The database's session did not end in peace; the server ends it: {}", e.getMessage());
+            LOG.info("The lock session was not closed cleanly; the server will end it: {}", e.getMessage());
         }
     }
 
@@ -183,7 +183,7 @@ final class PostgresPool extends HikariDataSource {
                 }
             }
             if (!admitted) {
-                throw new SQLTransientConnectionException("the database is not this node's at present");
+                throw new SQLTransientConnectionException("this node does not currently hold the database lock");
             }
             return connection;
         }

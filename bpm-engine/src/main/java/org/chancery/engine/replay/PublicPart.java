@@ -20,7 +20,7 @@ record PublicPart(String kind) {
                 throw Divergence.newerFormat(leaf.index());
             }
             if (root == null || version != Records.VERSION || !root.path("kind").isTextual()) {
-                throw new IOException("it is no record of version " + Records.VERSION);
+                throw new IOException("it is not a record of version " + Records.VERSION);
             }
             String kind = root.path("kind").asText();
             if (kind.equals("schema") || kind.equals("genesis")) {

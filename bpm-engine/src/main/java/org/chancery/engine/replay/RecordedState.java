@@ -88,7 +88,7 @@ final class RecordedState {
             }
             return Optional.empty();
         } catch (IOException e) {
-            throw new IllegalStateException("a record is no JSON", e);
+            throw new IllegalStateException("a record is not valid JSON", e);
         }
     }
 

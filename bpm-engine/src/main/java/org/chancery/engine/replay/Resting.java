@@ -72,7 +72,7 @@ public final class Resting {
         } catch (CompletionException e) {
             throw e.getCause() instanceof EngineException refusal
                     ? refusal
-                    : new EngineException.Failed("at rest: " + e.getCause(), e.getCause());
+                    : new EngineException.Failed("exclusive database task failed: " + e.getCause(), e.getCause());
         }
     }
 }

@@ -48,9 +48,9 @@ public final class RestorationNote {
             teller.tell(JSON.readValue(file.toFile(), Restoration.class));
             Files.delete(file);
         } catch (EngineException later) {
-            LOG.debug("The ledger cannot tell yet what was restored", later);
+            LOG.debug("The restoration cannot be recorded in the ledger yet", later);
         } catch (IOException e) {
-            LOG.error("The ledger does not tell what was restored: {} cannot be read, and was put aside", file, e);
+            LOG.error("The restoration was not recorded in the ledger: {} cannot be read and was moved aside", file, e);
             putAside();
         }
     }

@@ -105,7 +105,7 @@ final class RowLoad {
         try {
             CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new)).join();
         } catch (CompletionException e) {
-            throw new SQLException("a table could not be filled: " + e.getCause(), e);
+            throw new SQLException("a table could not be loaded: " + e.getCause(), e);
         }
     }
 

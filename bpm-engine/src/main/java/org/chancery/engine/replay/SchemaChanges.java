@@ -50,8 +50,8 @@ public final class SchemaChanges {
             row.next();
             int made = Math.max(SchemaVersions.FIRST, row.getInt(1));
             if (made > SchemaVersions.SHIPPED.newest()) {
-                throw new SQLException("a newer release of Chancery gave it the tables of version " + made
-                        + "; start that release, or begin with an empty database, which the ledger fills");
+                throw new SQLException("a newer release of Chancery upgraded it to schema version " + made
+                        + "; start that release, or use an empty database, which is rebuilt from the ledger");
             }
             return made;
         }

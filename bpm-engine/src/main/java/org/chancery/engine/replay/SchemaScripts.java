@@ -109,8 +109,8 @@ public final class SchemaScripts {
             }
         }
         if (!Arrays.equals(FINGERPRINTS.get(ownTables), Schema.load(connection).fingerprint())) {
-            throw new SQLException("its tables are not as this version of Chancery makes them; begin with an empty"
-                    + " database, which the ledger fills");
+            throw new SQLException("its tables do not match this version of Chancery; use an empty"
+                    + " database, which is rebuilt from the ledger");
         }
     }
 

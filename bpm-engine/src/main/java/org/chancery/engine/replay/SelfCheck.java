@@ -129,7 +129,7 @@ public final class SelfCheck implements AutoCloseable {
                 }
                 rounds();
             } catch (LedgerState.Altered e) {
-                LOG.warn("The ledger's state is read anew from the first entry: {}", e.getMessage());
+                LOG.warn("Rebuilding the ledger state from the first entry: {}", e.getMessage());
                 altered = true;
             } catch (SQLException | RuntimeException | Error e) {
                 failed(e);
@@ -143,7 +143,7 @@ public final class SelfCheck implements AutoCloseable {
             try {
                 state.save();
             } catch (RuntimeException e) {
-                LOG.info("The ledger's state was not saved; the next start reads more of it: {}", e.toString());
+                LOG.info("The ledger state was not saved; the next start will read more entries: {}", e.toString());
             } finally {
                 state.close();
             }
@@ -167,9 +167,9 @@ public final class SelfCheck implements AutoCloseable {
             case Divergence divergence -> divergence.getMessage();
             default -> e.getClass().getName();
         };
-        LOG.debug("What failed", e);
+        LOG.debug("Integrity scan failed", e);
         if (!stopped && !Objects.equals(failure, what)) {
-            LOG.warn("The database could not be compared with the ledger; trying again: {}", what);
+            LOG.warn("The database could not be compared with the ledger; retrying: {}", what);
         }
         failure = what;
         rest(TICK_MILLIS);
@@ -278,7 +278,7 @@ public final class SelfCheck implements AutoCloseable {
                 names.stream().filter(name -> !named.contains(name)).toList();
         if (!fresh.isEmpty()) {
             LOG.error(
-                    "This node's database is not what the ledger says: {}{}. {} rows, tables or columns differ in all. The"
+                    "This node's database differs from the ledger: {}{}. {} rows, tables or columns differ in all. The"
                             + " audit screen shows their values; an administrator can restore rows there",
                     String.join(", ", fresh.subList(0, Math.min(NAMED, fresh.size()))),
                     fresh.size() > NAMED ? " and others" : "",
@@ -398,7 +398,7 @@ public final class SelfCheck implements AutoCloseable {
         }
         try {
             if (thread.isAlive() && !thread.join(ENDING)) {
-                LOG.warn("The comparison with the ledger still waits for the database");
+                LOG.warn("The integrity scan is still waiting for the database");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -110,10 +110,10 @@ final class SnapshotFile {
     static void read(Path file, UUID last, Schema schema, GroupCipher cipher, Taker taker) throws IOException {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             if (in.readInt() != FORMAT) {
-                throw new IOException("it is no snapshot, or one of another version");
+                throw new IOException("it is not a snapshot, or has an unsupported format");
             }
             if (schema.versionOf(in.readNBytes(Schema.FINGERPRINT_LENGTH)).isEmpty()) {
-                throw new IOException("its tables are those of another version");
+                throw new IOException("it has an unsupported schema version");
             }
             for (int length = in.readInt(); length != 0; length = in.readInt()) {
                 if (length < 0 || length > LONGEST) {

@@ -101,7 +101,7 @@ final class SnapshotLine {
             }
             return sizes;
         } catch (LedgerException away) {
-            LOG.debug("{} does not say which snapshots it has", member, away);
+            LOG.debug("Cannot list the snapshots of {}", member, away);
             return List.of();
         }
     }
@@ -124,7 +124,7 @@ final class SnapshotLine {
                                 .array(),
                         PATIENCE);
                 if (part.length == 0 || part[0] == 0) {
-                    throw new IOException(member + " has it no more");
+                    throw new IOException(member + " no longer has it");
                 }
                 if (part.length == 1) {
                     return;

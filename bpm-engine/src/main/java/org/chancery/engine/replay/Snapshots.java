@@ -70,7 +70,7 @@ final class Snapshots implements AutoCloseable {
             if (!stopped) {
                 LOG.warn(
                         "No snapshot of the state after {} entries was written: {}. Nothing is lost; a node that needs one"
-                                + " takes another",
+                                + " will use another",
                         state.size(),
                         e.getMessage());
             }
@@ -90,7 +90,7 @@ final class Snapshots implements AutoCloseable {
             }
         }
         if (stopped) {
-            throw new IOException("the node stops");
+            throw new IOException("the node is stopping");
         }
     }
 
@@ -118,7 +118,7 @@ final class Snapshots implements AutoCloseable {
             boolean same = told.total().equals(mine.get().total());
             if (!same && !found.containsKey(told.node())) {
                 LOG.error(
-                        "The ledger tells of another state after {} entries than they give here: {} recorded it. One of the"
+                        "The state hash after {} entries that {} recorded in the ledger differs from this node's. One of the"
                                 + " two nodes is at fault",
                         size,
                         told.node());

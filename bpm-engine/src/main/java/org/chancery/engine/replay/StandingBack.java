@@ -58,9 +58,9 @@ final class StandingBack implements AutoCloseable {
     private void turn() {
         boolean now = differs.getAsBoolean() && anotherIsSound();
         if (now && !back) {
-            LOG.warn("This node leaves the lead to others while its database is not what the ledger says");
+            LOG.warn("This node yields leadership while its database differs from the ledger");
         } else if (back && !now) {
-            LOG.info("This node may lead again: its rows are right, or no other node can lead whose rows are");
+            LOG.info("This node may lead again: its rows match the ledger, or no healthy node is available");
         }
         back = now;
         lead.standBack(now);

@@ -45,7 +45,7 @@ final class StateFile implements AutoCloseable {
         try {
             return new StateFile(store(file));
         } catch (MVStoreException damaged) {
-            LOG.info("What was kept of the ledger's state cannot be used and is made anew: {}", damaged.getMessage());
+            LOG.info("The ledger state file is unusable and will be rebuilt: {}", damaged.getMessage());
             try {
                 Files.deleteIfExists(file.orElseThrow());
             } catch (IOException e) {

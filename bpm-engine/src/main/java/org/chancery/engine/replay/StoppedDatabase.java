@@ -39,7 +39,7 @@ final class StoppedDatabase {
 
     Connection open() throws SQLException {
         return switch (database) {
-            case EngineConfig.Database.Memory none -> throw new SQLException("nothing is left of it");
+            case EngineConfig.Database.Memory none -> throw new SQLException("an in-memory database does not outlive its node");
             case EngineConfig.Database.H2 h2 ->
                 DriverManager.getConnection(new H2Folder(h2.folder()).url() + H2_READING, "sa", "");
             case EngineConfig.Database.Postgres pg -> openPostgres(pg);
@@ -88,7 +88,7 @@ final class StoppedDatabase {
                 tables.isEmpty()
                         ? new StoppedAudit.Missing(where())
                         : new StoppedAudit.Unreadable(
-                                where(), "it lacks the tables CH_LEAF and CH_LEAF_CASE, which say what it holds"));
+                                where(), "it lacks the leaf marker tables CH_LEAF and CH_LEAF_CASE"));
     }
 
     StoppedAudit refused(SQLException failure) {

@@ -76,7 +76,7 @@ final class Telling {
             }
             connection.commit();
         } catch (SQLException e) {
-            LOG.warn("Job locks were not released; they expire by themselves", e);
+            LOG.warn("Job locks were not released; they will expire", e);
         }
     }
 }

@@ -48,7 +48,7 @@ final class Tenure {
         looked = System.nanoTime();
         if (!over && !pool.isOurs()) {
             over = true;
-            LOG.warn("The database does not answer, or another one does; this node writes nothing until it has it back."
+            LOG.warn("The database is unreachable or was replaced; this node rejects writes until it reconnects."
                     + " Nothing is lost");
         }
         return !over;
@@ -77,7 +77,7 @@ final class Tenure {
         });
         over = false;
         LOG.info(
-                "The database is back; {} entries of the ledger that it held are gone from it and are replayed",
+                "The database is back; it lost {} ledger entries, which will be replayed",
                 Math.max(0, held.missing(0, top) - before));
     }
 }

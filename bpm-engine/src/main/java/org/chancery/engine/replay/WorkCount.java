@@ -40,7 +40,7 @@ public final class WorkCount {
             }
         } catch (SQLException e) {
             throw DatabaseAway.reason(e)
-                    .orElseGet(() -> new EngineException.Failed("the work could not be counted", e));
+                    .orElseGet(() -> new EngineException.Failed("the workload could not be counted", e));
         }
     }
 }

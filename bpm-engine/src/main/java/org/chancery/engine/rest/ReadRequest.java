@@ -69,7 +69,7 @@ final class ReadRequest extends HttpServletRequestWrapper {
 
         @Override
         public void setReadListener(ReadListener listener) {
-            throw new IllegalStateException("the body is read blocking");
+            throw new IllegalStateException("asynchronous reads are not supported");
         }
     }
 }

@@ -45,7 +45,7 @@ record RestAnswer(int status, Optional<Integer> retryAfter, Map<String, Object> 
             case EngineException.InvalidInput e -> new RestAnswer(400, Optional.empty(), body);
             case EngineException.ModelRefused e -> new RestAnswer(403, Optional.empty(), body);
             case EngineException.Failed e -> {
-                LOG.error("An act failed inside the engine", e); // the answer names no cause, so the log must
+                LOG.error("A command failed in the engine", e); // the answer names no cause, so the log must
                 yield new RestAnswer(500, Optional.empty(), body);
             }
         };

@@ -43,7 +43,7 @@ public final class RestParts {
         try {
             enactments.refused(actor, Enactments.Way.REST);
         } catch (EngineException unrecorded) { // the refusal stands
-            LOG.warn("A refused deployment could not be recorded: {}", unrecorded.toString());
+            LOG.warn("A rejected deployment could not be recorded: {}", unrecorded.toString());
         }
     }
 

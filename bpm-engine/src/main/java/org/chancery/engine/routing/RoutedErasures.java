@@ -103,7 +103,7 @@ public record RoutedErasures(RunningShards shards, Applicants applicants) implem
             try {
                 answers.add(act.apply(number));
             } catch (EngineException.AlreadyDone done) {
-                LOG.debug("In the case {} it was done before", number, done);
+                LOG.debug("Already done for case {}", number, done);
             } catch (EngineException refused) {
                 failed.add(number);
             }

@@ -115,7 +115,7 @@ public record RoutedNotices(RunningShards shards) implements Notices {
                     contacts(actor).forEach(contact -> there.sendTo(actor, contact));
                 }
             } catch (EngineException e) {
-                LOG.warn("Notices of {} are shown, and not sent until an address is given: {}", caseNumber, e.code());
+                LOG.warn("Notifications for case {} will be shown but not sent until an address is set: {}", caseNumber, e.code());
             }
         }
         return caseNumber;

@@ -69,7 +69,7 @@ public final class RunningShards implements Shards, AutoCloseable {
             }
         } catch (RuntimeException e) { // what ails the main shard, it says itself
             changed.set(true);
-            LOG.debug("Which shards there are is read again in a moment", e);
+            LOG.debug("Cannot read the shard list; retrying", e);
         }
     }
 

@@ -51,14 +51,14 @@ final class ShardStart {
     private void run() {
         do {
             try (Engine engine = starting.apply(name, ledger())) {
-                LOG.info("The shard {} runs", name);
+                LOG.info("Shard {} is running", name);
                 stands(Optional.of(engine), Optional.empty());
                 stopping.join();
             } catch (RuntimeException | Error e) {
                 Optional<String> trouble = Optional.of(String.valueOf(e.getMessage()));
                 if (!trouble.equals(now.trouble())) {
                     LOG.error(
-                            "The shard {} does not run here. Nothing is lost; the others go on, and it is tried again",
+                            "Shard {} failed on this node and will be retried. Nothing is lost; other shards are unaffected",
                             name,
                             e);
                 }
@@ -78,7 +78,7 @@ final class ShardStart {
         while (kept.isEmpty() && System.nanoTime() < end && !happens(stopping, LOOK_AGAIN)) {
             kept = ledgers.ledger(name);
         }
-        return kept.orElseThrow(() -> new LedgerException.Unavailable("This node does not keep its ledger yet", null));
+        return kept.orElseThrow(() -> new LedgerException.Unavailable("This node has not opened the shard's ledger yet", null));
     }
 
     private static boolean happens(CompletableFuture<Void> event, Duration within) {
@@ -106,7 +106,7 @@ final class ShardStart {
         happens(attempted, atMost);
         return now.engine()
                 .orElseThrow(() -> new EngineException.NotCurrent(
-                        new IllegalStateException("the shard " + name + " does not run")));
+                        new IllegalStateException("the shard " + name + " is not running")));
     }
 
     void stop() {
@@ -115,7 +115,7 @@ final class ShardStart {
 
     void awaitStopped() {
         if (!happens(stopped, STOPPING)) {
-            LOG.warn("The shard {} has not stopped yet, and is not waited for. Nothing is lost", name);
+            LOG.warn("Shard {} did not stop in time; shutdown continues. Nothing is lost", name);
         }
     }
 }

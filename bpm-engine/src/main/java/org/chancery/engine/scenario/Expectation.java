@@ -46,7 +46,7 @@ record Expectation(Line line, PlayedCase seen, Moments moments, long actedAt) {
             case NOT_RECORDED -> holds(!events(line.blank(1)).contains(first), "scenario.recorded");
             case ENDED -> ended();
             case GOES_ON -> holds(seen.summary().ended().isEmpty(), "scenario.ended");
-            default -> throw new IllegalStateException(line.sentence() + " expects nothing");
+            default -> throw new IllegalStateException(line.sentence() + " is not an assertion");
         }
     }
 

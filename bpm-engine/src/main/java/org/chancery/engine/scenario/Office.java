@@ -215,7 +215,7 @@ public final class Office {
         try {
             return FormSchema.parse(form).fields();
         } catch (FormSchema.Malformed e) {
-            throw new EngineException.Failed("a form that was deployed cannot be read", e);
+            throw new EngineException.Failed("a deployed form cannot be read", e);
         }
     }
 }

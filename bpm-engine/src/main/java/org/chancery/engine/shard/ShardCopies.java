@@ -55,7 +55,7 @@ public final class ShardCopies {
     public ShardCopy of(String shard) {
         return find(shard)
                 .orElseThrow(() -> new EngineException.NotCurrent(
-                        new IllegalStateException("the shard " + shard + " does not run")));
+                        new IllegalStateException("the shard " + shard + " is not running")));
     }
 
     /** As {@link #of}; it starts first and stops last. */

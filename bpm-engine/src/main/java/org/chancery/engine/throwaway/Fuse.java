@@ -40,7 +40,7 @@ final class Fuse implements IdGenerator {
                 || full.getAsBoolean()
                 || Thread.currentThread().isInterrupted();
         if (blown) { // of a kind that the engine does not log as an error
-            throw new BadUserRequestException("the scenario does not come to an end");
+            throw new BadUserRequestException("the scenario does not terminate");
         }
         return new UUID(series, ++last).toString(); // in order, so that what is sorted by id is the same in each run
     }

@@ -44,6 +44,6 @@ final class MemoryKeys implements PersonKeys {
 
     @Override
     public Purge eraseAll(Collection<String> personIds) {
-        throw new UnsupportedOperationException("no sentence of a scenario erases anybody");
+        throw new UnsupportedOperationException("scenarios do not support erasure");
     }
 }

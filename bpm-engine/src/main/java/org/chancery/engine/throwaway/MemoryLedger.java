@@ -152,7 +152,7 @@ final class MemoryLedger implements Ledger {
     }
 
     private static UnsupportedOperationException noProof() {
-        return new UnsupportedOperationException("nothing that happens in a scenario can be proved to anybody");
+        return new UnsupportedOperationException("the sandbox ledger does not provide proofs");
     }
 
     @Override

@@ -35,7 +35,7 @@ record SavePoint(Map<String, List<Object[]>> rows, int leaves) {
             }
             return new SavePoint(rows, (int) ledger.head().size());
         } catch (SQLException e) {
-            throw new EngineException.Failed("a scenario's database", e);
+            throw new EngineException.Failed("cannot snapshot the sandbox database", e);
         }
     }
 
@@ -53,7 +53,7 @@ record SavePoint(Map<String, List<Object[]>> rows, int leaves) {
             connection.commit();
             statement.execute("set referential_integrity true");
         } catch (SQLException e) {
-            throw new EngineException.Failed("a scenario's database", e);
+            throw new EngineException.Failed("cannot restore the sandbox database", e);
         }
     }
 

@@ -107,7 +107,7 @@ public final class Turns<E extends Turns.Kept> {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof EngineException refusal
                     ? refusal
-                    : new EngineException.Failed("a scenario", e.getCause());
+                    : new EngineException.Failed("the scenario failed", e.getCause());
         } catch (InterruptedException e) {
             throw interrupted(e);
         } finally {

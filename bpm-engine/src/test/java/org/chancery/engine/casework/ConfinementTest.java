@@ -56,17 +56,17 @@ class ConfinementTest {
         var scripts = bench.configuration.getScriptEngineResolver();
         for (String language :
                 List.of("groovy", "javascript", "ecmascript", "python", "FEEL-unary-tests", "feel-scala")) {
-            assertThatThrownBy(() -> scripts.getScriptEngine(language, true)).hasMessageContaining("FEEL is the only");
+            assertThatThrownBy(() -> scripts.getScriptEngine(language, true)).hasMessageContaining("only FEEL is supported");
         }
         assertThat(scripts.getScriptEngine("feel", true)).isNotNull();
         var factory = bench.configuration.getScriptFactory();
         var computed = expressions.createExpression("${source}");
         assertThatThrownBy(() -> factory.createScriptFromResource("feel", "deployment://a.feel"))
-                .hasMessageContaining("outside the model");
+                .hasMessageContaining("must be inline");
         assertThatThrownBy(() -> factory.createScriptFromResource("feel", computed))
-                .hasMessageContaining("outside the model");
+                .hasMessageContaining("must be inline");
         assertThatThrownBy(() -> factory.createScriptFromSource("feel", computed))
-                .hasMessageContaining("outside the model");
+                .hasMessageContaining("must be inline");
         assertThat(factory.createScriptFromSource("feel", "1 + 1")).isNotNull();
     }
 }

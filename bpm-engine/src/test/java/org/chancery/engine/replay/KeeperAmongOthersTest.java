@@ -40,7 +40,7 @@ class KeeperAmongOthersTest extends OneNode {
             await("it has looked twice", () -> refilled.termsAsked() > 2);
             assertThatThrownBy(() -> keeper.awaitServing(100))
                     .isInstanceOf(EngineException.Failed.class)
-                    .hasMessageContaining("this node's ledger has got only 0");
+                    .hasMessageContaining("this node's ledger has only 0");
 
             for (Leaf leaf : ledger.leaves(0, ledger.head().size())) {
                 refilled.copy(leaf);

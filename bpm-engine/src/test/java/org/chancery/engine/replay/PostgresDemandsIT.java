@@ -56,7 +56,7 @@ class PostgresDemandsIT {
         assertThat(new Server(14_00_11, "UTF8", false).unfit())
                 .hasValueSatisfying(why -> assertThat(why).contains("PostgreSQL 14;", "15 or newer"));
         assertThat(new Server(17_00_02, "UTF8", true).unfit())
-                .hasValueSatisfying(why -> assertThat(why).contains("follows another"));
+                .hasValueSatisfying(why -> assertThat(why).contains("read-only replica"));
     }
 
     @Test
@@ -82,7 +82,7 @@ class PostgresDemandsIT {
     void tablesOfOthersAreLeftAloneAndNotTakenForOnesOwn() throws Exception {
         Postgres database = TrialDatabase.empty();
         on(database, "create table SPATIAL_REF_SYS (SRID integer)", "create table ACT_RU_TASK (ID_ varchar(64))");
-        assertRefused(database, "another program", "ACT_RU_TASK", "name an empty one");
+        assertRefused(database, "another application", "ACT_RU_TASK", "use an empty database");
         on(database, "drop table ACT_RU_TASK");
         prepare(database);
         prepare(database);

@@ -81,7 +81,7 @@ final class IdIndex {
                     folder,
                     TilePath.ids(folder, group),
                     0,
-                    "its ids do not lead to leaf " + index + " (without this file, a start makes it again)");
+                    "its ids do not map to leaf " + index + " (remove this file and it is rebuilt at startup)");
         }
     }
 

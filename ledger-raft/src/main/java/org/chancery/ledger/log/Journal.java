@@ -71,7 +71,7 @@ final class Journal implements Closeable {
         try {
             byte[] read = in.readNBytes(bytes);
             if (read.length < bytes) {
-                throw new EOFException("the journal has become shorter");
+                throw new EOFException("the journal was truncated");
             }
             return read;
         } catch (IOException e) {

@@ -42,18 +42,18 @@ record JournalCheck(JournalFrame.Opening opening, long length, long durable, boo
             throw Damage.of(folder, file, sound.get(), e.getMessage());
         }
         if (!(first.get() instanceof JournalFrame.Opening opening)) {
-            throw Damage.of(folder, file, 0, "its first frame is unsound");
+            throw Damage.of(folder, file, 0, "its first frame is corrupt");
         }
         byte[] begun = opening.encode();
         Optional<SyncMark> mark = SyncMark.read(folder, folder.resolve("synced"));
         if (mark.isPresent() && mark.get().base() > opening.base()) {
-            throw Damage.of(folder, file, 0, "an old one stands in its place");
+            throw Damage.of(folder, file, 0, "it was replaced by an older journal");
         }
         long durable = mark.filter(known -> known.base() == opening.base())
                 .map(SyncMark::length)
                 .orElse((long) begun.length); // a journal is begun durably
         if (durable > length) {
-            throw Damage.of(folder, file, length, "an unsound frame in a part that was safely written");
+            throw Damage.of(folder, file, length, "a corrupt frame in a part that was synced");
         }
         boolean asOpened = Files.size(file) == length && Arrays.equals(begun, head(file, begun.length));
         return new JournalCheck(opening, length, durable, asOpened);

@@ -62,7 +62,7 @@ sealed interface JournalFrame {
                 throw new LedgerException.Unavailable(
                         "The ledger was written by another version of Chancery: its journal has format " + version
                                 + ", this version reads " + OLDEST + " and " + VERSION
-                                + ". Nothing is damaged and nothing was changed; go on with that version.",
+                                + ". Nothing is damaged and nothing was changed; use the version that wrote it.",
                         null);
             }
         }

@@ -132,7 +132,7 @@ enum KeyKind {
         byte[] signed = signer.sign();
         return this == P256
                 ? DerSignature.parse(signed)
-                        .orElseThrow(() -> new GeneralSecurityException("not a signature of ECDSA"))
+                        .orElseThrow(() -> new GeneralSecurityException("not an ECDSA signature"))
                         .lowS()
                         .der()
                 : signed;

@@ -75,7 +75,7 @@ public final class LogKey {
     public LogKey and(NoteSigner further) {
         if (!further.name().equals(verifierKey().name())
                 || signers.stream().anyMatch(one -> one.key().algorithm() == further.algorithm())) {
-            throw new IllegalArgumentException("a log has one key of each algorithm, all named as itself");
+            throw new IllegalArgumentException("a log has one key per algorithm, all named after the log");
         }
         List<Signer> all = new ArrayList<>(signers);
         all.add(new Signer(further));

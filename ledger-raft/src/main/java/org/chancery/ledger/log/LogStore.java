@@ -299,7 +299,7 @@ public final class LogStore implements Tiles, AutoCloseable {
             throw unusable(e);
         });
         if (state.unfinished()) { // as after an error of the virtual machine, which nobody catches
-            throw unusable(new IllegalStateException("a change was begun and not ended"));
+            throw unusable(new IllegalStateException("an earlier write did not complete"));
         }
     }
 

@@ -44,8 +44,8 @@ final class OwnerOnlyFile {
         if (isPosix(file)) {
             Set<PosixFilePermission> rights = Files.getPosixFilePermissions(file);
             if (!OWNER.containsAll(rights)) {
-                throw new IOException(file + " holds a secret but has the rights "
-                        + PosixFilePermissions.toString(rights) + ": give it to its owner alone (chmod 600)");
+                throw new IOException(file + " holds a secret but has permissions "
+                        + PosixFilePermissions.toString(rights) + ": restrict it to its owner (chmod 600)");
             }
         }
         return Files.readAllBytes(file);

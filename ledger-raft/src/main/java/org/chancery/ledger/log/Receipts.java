@@ -53,7 +53,7 @@ public final class Receipts {
                     .render();
             return new Receipt(index, text);
         } catch (MalformedTextException e) {
-            throw new IllegalArgumentException("the receipt of the anchor is not one of ours", e);
+            throw new IllegalArgumentException("the anchor's receipt is malformed", e);
         }
     }
 
@@ -76,7 +76,7 @@ public final class Receipts {
         try {
             return CheckpointNote.parse(checkpoint.note());
         } catch (MalformedTextException e) {
-            throw new IllegalArgumentException("the checkpoint is not one of ours", e);
+            throw new IllegalArgumentException("the checkpoint is malformed", e);
         }
     }
 }

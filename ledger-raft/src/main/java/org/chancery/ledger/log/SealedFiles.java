@@ -46,7 +46,7 @@ final class SealedFiles implements HashTree.SealedTiles {
                 folder,
                 file(tile),
                 (long) firstWrong(tile, hashes) * Hash.LENGTH,
-                "its hashes do not lead to the hash that its parent has for it");
+                "its root does not match the hash in its parent tile");
     }
 
     /** Which hash of a tile is not that of the entry or the tile below it: the first one if those are no better. */
@@ -82,7 +82,7 @@ final class SealedFiles implements HashTree.SealedTiles {
             throw unreadable(file, e);
         }
         return PrivateBundle.decode(n * HashTree.WIDTH, header)
-                .orElseThrow(() -> Damage.of(folder, file, 0, "its header does not fit its checksum"));
+                .orElseThrow(() -> Damage.of(folder, file, 0, "its header does not match its checksum"));
     }
 
     /** The public parts of bundle {@code n}, unchecked. */
@@ -137,7 +137,7 @@ final class SealedFiles implements HashTree.SealedTiles {
                     folder,
                     TilePath.entries(folder, n),
                     offset,
-                    "entry " + place + " does not fit its hash in the tree");
+                    "entry " + place + " does not match its hash in the tree");
         }
     }
 
@@ -145,12 +145,12 @@ final class SealedFiles implements HashTree.SealedTiles {
         long offset = access.getFilePointer();
         byte[] bytes = new byte[part.length()];
         if (access.length() - offset < bytes.length) {
-            throw Damage.of(folder, file, access.length(), "it ends early");
+            throw Damage.of(folder, file, access.length(), "it is truncated");
         }
         access.readFully(bytes);
         if (PrivateBundle.checksum(bytes) != part.checksum()) {
             throw Damage.of(
-                    folder, file, offset, "the private part of record " + part.id() + " does not fit its checksum");
+                    folder, file, offset, "the private part of record " + part.id() + " does not match its checksum");
         }
         return bytes;
     }

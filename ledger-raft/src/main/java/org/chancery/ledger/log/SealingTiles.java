@@ -136,7 +136,7 @@ final class SealingTiles {
         if (frame.isPresent() && frame.get() instanceof JournalFrame.LeafAdded leaf && leaf.index() == index) {
             return new Leaf(index, leaf.term(), leaf.id(), leaf.publicPart(), leaf.privatePart());
         }
-        throw Damage.of(folder, folder.resolve("journal"), position, "leaf " + index + " does not fit its checksum");
+        throw Damage.of(folder, folder.resolve("journal"), position, "leaf " + index + " does not match its checksum");
     }
 
     /** The public part alone, checked by its hash. */
@@ -148,7 +148,7 @@ final class SealingTiles {
                             folder,
                             folder.resolve("journal"),
                             position,
-                            "leaf " + index + " does not fit its hash in the tree"));
+                            "leaf " + index + " does not match its hash in the tree"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

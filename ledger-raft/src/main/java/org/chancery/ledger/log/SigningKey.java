@@ -57,7 +57,7 @@ public final class SigningKey implements NoteSigner {
         this.name = name;
         this.publicKey = kind.publicKey(certificate.getPublicKey());
         if (!kind.algorithm().isKey(publicKey)) {
-            throw new IOException("it is no key of " + kind.algorithm().label());
+            throw new IOException("its algorithm is not " + kind.algorithm().label());
         }
     }
 
@@ -99,7 +99,7 @@ public final class SigningKey implements NoteSigner {
     public void copyTo(Path file) {
         try {
             if (Files.exists(file)) {
-                throw new IOException("there is a key already");
+                throw new IOException("a key already exists");
             }
             writeTo(file);
         } catch (IOException | GeneralSecurityException e) {
@@ -128,7 +128,7 @@ public final class SigningKey implements NoteSigner {
         try {
             return kind.sign(key, message);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a key that was loaded can sign", e);
+            throw new IllegalStateException("cannot sign with a loaded key", e);
         }
     }
 
@@ -163,7 +163,7 @@ public final class SigningKey implements NoteSigner {
             return new X500Principal(
                     new X500NameBuilder().addRDN(BCStyle.CN, name).build().getEncoded());
         } catch (IOException e) {
-            throw new IllegalArgumentException("not a name for a key: " + name, e);
+            throw new IllegalArgumentException("invalid key name: " + name, e);
         }
     }
 

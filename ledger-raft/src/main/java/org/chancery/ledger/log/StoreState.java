@@ -97,7 +97,7 @@ final class StoreState implements AutoCloseable {
         try {
             long read = Journal.scan(file, state::apply);
             if (read != checked.length()) {
-                throw Damage.of(folder, file, read, "it reads otherwise than a moment ago");
+                throw Damage.of(folder, file, read, "its content changed between two reads");
             }
             state.sealIfDue();
         } catch (IOException | RuntimeException e) {
@@ -132,7 +132,7 @@ final class StoreState implements AutoCloseable {
             }
         }
         if (!tree.root().equals(opening.root())) {
-            throw Damage.of(folder, folder.resolve("journal"), 0, "its first frame contradicts itself");
+            throw Damage.of(folder, folder.resolve("journal"), 0, "its first frame is inconsistent");
         }
     }
 
@@ -287,7 +287,7 @@ final class StoreState implements AutoCloseable {
                     folder,
                     folder.resolve("journal"),
                     position,
-                    "leaf " + index + " does not fit its hash in the tree");
+                    "leaf " + index + " does not match its hash in the tree");
         }
     }
 
@@ -358,7 +358,7 @@ final class StoreState implements AutoCloseable {
         JournalFrame frame;
         try {
             frame = journal.read(position)
-                    .orElseThrow(() -> Damage.of(folder, folder.resolve("journal"), position, "a frame is not sound"));
+                    .orElseThrow(() -> Damage.of(folder, folder.resolve("journal"), position, "a frame is corrupt"));
         } catch (IOException e) {
             throw Damage.of(folder, folder.resolve("journal"), position, "it cannot be read: " + e);
         }

@@ -34,7 +34,7 @@ record SyncMark(long base, long length) {
         byte[] bytes = Files.readAllBytes(file);
         ByteBuffer in = ByteBuffer.wrap(bytes);
         if (bytes.length != BYTES || in.getInt(BYTES - 4) != checksum(bytes)) {
-            throw Damage.of(folder, file, 0, "its checksum does not fit");
+            throw Damage.of(folder, file, 0, "its checksum does not match");
         }
         return Optional.of(new SyncMark(in.getLong(), in.getLong()));
     }

@@ -91,7 +91,7 @@ public final class TokenKey implements NoteSigner {
     private Opened again() throws IOException, GeneralSecurityException {
         Opened token = load(place);
         if (!Arrays.equals(token.publicKey(), publicKey)) {
-            throw new IOException("its key '" + place.key() + "' is another one than at the start");
+            throw new IOException("its key '" + place.key() + "' has changed since startup");
         }
         return token;
     }
@@ -113,7 +113,7 @@ public final class TokenKey implements NoteSigner {
             }
             byte[] publicKey = KeyKind.P256.publicKey(certificate.getPublicKey());
             if (!SignatureAlgorithm.P256.isKey(publicKey)) {
-                throw new IOException("its key '" + place.key() + "' is not one on P-256");
+                throw new IOException("its key '" + place.key() + "' is not a P-256 key");
             }
             return new Opened(provider, key, publicKey);
         } finally {
@@ -140,13 +140,13 @@ public final class TokenKey implements NoteSigner {
 
     private static LedgerException.Unavailable unusable(Signing.Token place, Exception e) {
         String why = refusesPin(e)
-                ? "it refuses the PIN in " + place.pinFile()
+                ? "it rejects the PIN in " + place.pinFile()
                         + ", which is not tried again, so that the token does not lock. Correct the file"
-                : reason(e) + ". See that it is plugged in and set up";
+                : reason(e) + ". Check that it is plugged in and configured";
         return new LedgerException.Unavailable(
                 "The token in slot " + place.slot() + " cannot sign: " + why
-                        + ", then start the node again if it does not go on by itself. Nothing is lost: entries are"
-                        + " kept, checkpoints wait.",
+                        + ", then restart the node if it does not recover. Nothing is lost: entries are"
+                        + " stored, and checkpoints are delayed.",
                 e);
     }
 

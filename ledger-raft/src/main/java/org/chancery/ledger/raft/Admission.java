@@ -135,7 +135,7 @@ record Admission(Path data, NodeList nodes, VoterFolder own, SharedKeys keys) {
                 String path = in.readUTF();
                 if (!path.matches(
                         "(" + id + "/keys/)?[\\w.-]*\\w[\\w.-]*|" + CALENDARS + "[^/\\\\\\p{Cntrl}]+\\.csv")) {
-                    throw new IOException("a member sent a file that is not asked for: " + path);
+                    throw new IOException("a member sent an unexpected file: " + path);
                 }
                 files.put(path, in.readNBytes(in.readInt()));
             }

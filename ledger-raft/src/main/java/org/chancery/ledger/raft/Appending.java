@@ -59,11 +59,11 @@ final class Appending {
     private void enter(int entries) {
         try {
             if (!room.tryAcquire(entries, timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new LedgerException.NoQuorum("too many other entries wait for theirs");
+                throw new LedgerException.NoQuorum("too many entries are in flight");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LedgerException.NoQuorum("interrupted while others went first");
+            throw new LedgerException.NoQuorum("interrupted while waiting for earlier entries");
         }
     }
 
@@ -139,7 +139,7 @@ final class Appending {
     /** Ends the wait, unless the leaf has come in the meantime. */
     private void giveUp(Proposal proposal, AwaitedAppend wait, Throwable cause) {
         LedgerException refusal = wait.withdraw()
-                ? new LedgerException.NoQuorum("the leader could not take the entry: " + cause)
+                ? new LedgerException.NoQuorum("the leader could not accept the entry: " + cause)
                 : new LedgerException.UnknownOutcome(proposal.entry().id(), cause);
         wait.refuse(refusal);
         delivery.forget(proposal.entry().id(), wait);

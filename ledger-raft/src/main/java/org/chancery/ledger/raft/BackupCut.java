@@ -108,7 +108,7 @@ final class BackupCut {
 
     private void includeNamed(String ledger, byte[] record) throws IOException {
         if (current && Transitions.areWithheld(record)) {
-            throw new IOException("an entry of this moment is too long to show what it cites; repeat the command");
+            throw new IOException("a concurrent entry is too long to expose its citations; repeat the command");
         }
         for (Map.Entry<String, Long> cited : Transitions.cited(record).entrySet()) {
             if (!cited.getKey().equals(CITED_MAIN)) {
@@ -127,7 +127,7 @@ final class BackupCut {
 
     private void include(String side, long size) throws IOException {
         if (!sizes.containsKey(side)) {
-            throw new IOException("it did not keep the ledger " + side + " yet; repeat the command");
+            throw new IOException("it does not have the ledger " + side + " yet; repeat the command");
         }
         sizes.merge(side, size, Math::max);
     }

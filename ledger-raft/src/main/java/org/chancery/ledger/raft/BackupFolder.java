@@ -116,7 +116,7 @@ record BackupFolder(Path root) {
             } catch (MalformedTextException e) {
                 throw unusable(manifestFile() + " holds no checkpoint", e);
             }
-            throw unusable(manifestFile() + " is not the manifest of a backup that this version knows", null);
+            throw unusable(manifestFile() + " is not a backup manifest that this version supports", null);
         });
     }
 
@@ -143,9 +143,9 @@ record BackupFolder(Path root) {
     /** @throws LedgerException.Unavailable if they are not as they were written */
     SortedMap<String, byte[]> files(Manifest manifest) {
         Path archive = archive(manifest.files());
-        byte[] bytes = VoterFolder.read(archive).orElseThrow(() -> unusable(archive + " is gone", null));
+        byte[] bytes = VoterFolder.read(archive).orElseThrow(() -> unusable(archive + " is missing", null));
         if (!digest(bytes).equals(manifest.files())) {
-            throw unusable(archive + " is not as it was written", null);
+            throw unusable(archive + " has been altered", null);
         }
         try {
             return unpack(bytes);
@@ -156,7 +156,7 @@ record BackupFolder(Path root) {
 
     static LedgerException.Unavailable unusable(String what, Exception cause) {
         return new LedgerException.Unavailable(
-                "The backup cannot be used: " + what + ". Nothing was restored; take another copy of it", cause);
+                "The backup cannot be used: " + what + ". Nothing was restored; use another copy of the backup", cause);
     }
 
     /** How many entries of a side ledger are restored; empty if all. */
@@ -195,7 +195,7 @@ record BackupFolder(Path root) {
                 zip.write(file.getValue());
             }
         } catch (IOException e) {
-            throw new IllegalStateException("memory takes all that is written to it", e);
+            throw new IllegalStateException("unexpected failure writing to memory", e);
         }
         return bytes.toByteArray();
     }
@@ -205,7 +205,7 @@ record BackupFolder(Path root) {
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (entry.getName().startsWith("/") || entry.getName().contains("..")) {
-                    throw new IOException(entry.getName() + " leads out of the data folder");
+                    throw new IOException(entry.getName() + " points outside the data directory");
                 }
                 files.put(entry.getName(), zip.readAllBytes());
             }
@@ -257,7 +257,7 @@ record BackupFolder(Path root) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -49,13 +49,13 @@ public final class BackupMaking {
                 .filter(file -> liesIn(file, target) || liesIn(file, config.data()))
                 .isPresent()) {
             throw notMade(
-                    "the keys of persons must not lie in the backup itself, nor in the data folder that it copies, or an"
-                            + " erasure would end there; name a file elsewhere, of which no older copies are kept",
+                    "subject keys must not be stored in the backup or in the data directory, because"
+                            + " erasure would not reach them; choose a file elsewhere, of which no older copies are kept",
                     null);
         }
         BackupMaking making = new BackupMaking(config, target);
         if (making.target.isForeign()) {
-            throw notMade(target + " holds something else; name a folder of its own", null);
+            throw notMade(target + " holds other files; choose a dedicated directory", null);
         }
         return making.fromWhoAnswers(personKeys, settings, majority);
     }
@@ -67,7 +67,7 @@ public final class BackupMaking {
                     .toPath()
                     .startsWith(folder.toFile().getCanonicalPath());
         } catch (IOException e) {
-            throw notMade("where " + file + " lies cannot be told", e);
+            throw notMade("the location of " + file + " cannot be resolved", e);
         }
     }
 
@@ -84,7 +84,7 @@ public final class BackupMaking {
                     () -> membership, RaftSettings.ofClient(), MemberTls.parameters(key, () -> itself))) {
                 return from(new BackupSource(slot, membership, lines, majority), personKeys, settings);
             } catch (IOException e) {
-                silence = notMade(slot.id() + " did not give what it has: " + e.getMessage(), e);
+                silence = notMade(slot.id() + " did not provide its data: " + e.getMessage(), e);
             }
         }
         throw silence;
@@ -178,9 +178,9 @@ public final class BackupMaking {
             }
             if (another || !store.head().equals(checkpoint.head())) {
                 throw notMade(
-                        into + " holds " + before + " entries of another history than this log's, which has "
-                                + checkpoint.head().size() + ". It was left as it is: keep it, it may hold what this"
-                                + " log has lost, and name a new folder",
+                        into + " holds " + before + " entries whose history differs from this log, which has "
+                                + checkpoint.head().size() + ". It was left unchanged: keep it, as it may hold entries that this"
+                                + " log has lost, and choose a new directory",
                         null);
             }
             store.sync();
@@ -212,6 +212,6 @@ public final class BackupMaking {
 
     private static LedgerException.Unavailable notMade(String why, Exception cause) {
         return new LedgerException.Unavailable(
-                "No backup was made: " + why + ". What was backed up before is as it was", cause);
+                "No backup was made: " + why + ". The previous backup is unchanged", cause);
     }
 }

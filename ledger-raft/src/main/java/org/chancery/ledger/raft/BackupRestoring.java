@@ -53,7 +53,7 @@ public final class BackupRestoring {
     private BackupRestoring(BackupFolder backup, QuorumConfig config, boolean alone) {
         this.backup = backup;
         this.manifest = backup.manifest()
-                .orElseThrow(() -> BackupFolder.unusable(backup.root() + " holds no backup that was finished", null));
+                .orElseThrow(() -> BackupFolder.unusable(backup.root() + " holds no completed backup", null));
         this.files = backup.files(manifest);
         this.config = config;
         this.alone = alone || !manifest.ofCluster();
@@ -81,8 +81,8 @@ public final class BackupRestoring {
                     lost);
         } catch (IOException e) {
             throw new LedgerException.Unavailable(
-                    "Nothing was restored: " + data + " cannot be made (" + e
-                            + "). Name another folder, if this one is where a disk is mounted, one in it",
+                    "Nothing was restored: " + data + " cannot be created (" + e
+                            + "). Choose another directory; if this one is a mount point, use a subdirectory",
                     e);
         }
     }
@@ -101,7 +101,7 @@ public final class BackupRestoring {
         try (Stream<Path> held = Files.exists(data) ? Files.list(data) : Stream.empty()) {
             if (held.findAny().isPresent()) {
                 throw new LedgerException.Unavailable(
-                        "Nothing was restored: " + data + " is not empty. Name a new folder; keep this one, it may hold"
+                        "Nothing was restored: " + data + " is not empty. Choose a new directory; keep this one, as it may hold"
                                 + " what the backup lacks",
                         null);
             }
@@ -114,11 +114,11 @@ public final class BackupRestoring {
         boolean signed = BackupFolder.keys(files).anyMatch(checkpoint::signedBy);
         if (!signed || !checkpoint.origin().equals(config.origin())) {
             throw BackupFolder.unusable(
-                    what + " is of the log " + checkpoint.origin()
+                    what + " belongs to the log " + checkpoint.origin()
                             + (signed
                                     ? ", and the settings name " + config.origin() + " (CHANCERY_ORIGIN)"
-                                    : ", but not signed with the key in the backup: another log's, or signed after the log's"
-                                            + " key was changed. Then take a backup of that time"),
+                                    : ", but is not signed with the key in the backup: it is from another log, or was signed after the"
+                                            + " key was changed. In that case use a backup from that time"),
                     null);
         }
     }
@@ -129,7 +129,7 @@ public final class BackupRestoring {
             requireSigned(newer, file.toString());
             return newer;
         } catch (IOException | MalformedTextException e) {
-            throw new LedgerException.Unavailable("Nothing was restored: " + file + " is no checkpoint of a log", e);
+            throw new LedgerException.Unavailable("Nothing was restored: " + file + " is not a log checkpoint", e);
         }
     }
 
@@ -139,18 +139,18 @@ public final class BackupRestoring {
             BackupFolder.PersonKeysFile kept = BackupFolder.PersonKeysFile.decode(Files.readAllBytes(file));
             if (!kept.log().equals(backup.firstRecord())) {
                 throw new LedgerException.Unavailable(
-                        "Nothing was restored: the keys of persons in " + file + " are those of another log", null);
+                        "Nothing was restored: the subject keys in " + file + " belong to another log", null);
             }
             if (kept.size() >= manifest.checkpoint().head().size()) {
                 return kept.table();
             }
             throw new LedgerException.Unavailable(
-                    "Nothing was restored: the keys of persons in " + file
-                            + " are older than the backup, and could bring back what was erased since",
+                    "Nothing was restored: the subject keys in " + file
+                            + " are older than the backup and could bring back erased data",
                     null);
         } catch (IOException | IllegalArgumentException e) {
             throw new LedgerException.Unavailable(
-                    "Nothing was restored: " + file + " does not hold keys of persons as a backup writes them", e);
+                    "Nothing was restored: " + file + " is not a subject key backup file", e);
         }
     }
 
@@ -204,7 +204,7 @@ public final class BackupRestoring {
             }
             if (stores.stream().anyMatch(store -> store.size() != size || !begins(store.head(), head, from))) {
                 throw BackupFolder.unusable(
-                        "its entries do not make the tree that the log signed (" + head.size() + " entries, root "
+                        "its entries do not match the tree that the log signed (" + head.size() + " entries, root "
                                 + head.root() + ")",
                         null);
             }
@@ -213,7 +213,7 @@ public final class BackupRestoring {
                             !from.root(note.head().size()).equals(note.head().root()))
                     .ifPresent(note -> {
                         throw BackupFolder.unusable(
-                                "the log has also signed another history, as the checkpoint shows that you gave", null);
+                                "the given checkpoint shows that the log also signed a different history", null);
                     });
             return term;
         } finally {
@@ -275,7 +275,7 @@ public final class BackupRestoring {
         try {
             return CheckpointNote.parse(new String(note, StandardCharsets.UTF_8));
         } catch (MalformedTextException e) {
-            throw BackupFolder.unusable(name + " is no checkpoint", e);
+            throw BackupFolder.unusable(name + " is not a checkpoint", e);
         }
     }
 

@@ -85,7 +85,7 @@ final class CheckpointSigner implements AutoCloseable {
                     : Optional.of(CheckpointNote.parse(new String(kept.get(), StandardCharsets.UTF_8))
                             .checkpoint());
         } catch (MalformedTextException e) {
-            LOG.warn("{} is no checkpoint", file, e);
+            LOG.warn("{} is not a checkpoint", file, e);
             return Optional.empty();
         }
     }
@@ -107,7 +107,7 @@ final class CheckpointSigner implements AutoCloseable {
     /** @throws LedgerException.Unavailable if this voter had no key yet since it began */
     synchronized Checkpoint newest() {
         return newest.orElseThrow(() -> new LedgerException.Unavailable(
-                "No checkpoint was signed here yet: this node waits for the log's key. Nothing is lost; try again then",
+                "No checkpoint was signed here yet: this node is waiting for the log's key. Nothing is lost; retry later",
                 null));
     }
 
@@ -141,10 +141,10 @@ final class CheckpointSigner implements AutoCloseable {
                 write(newest());
                 failed(false);
             } catch (LedgerException.Unavailable notNow) {
-                LOG.warn("Nothing is signed at the moment: {}", notNow.getMessage());
+                LOG.warn("Cannot sign checkpoints at the moment: {}", notNow.getMessage());
                 failed(true);
             } catch (RuntimeException | Error e) { // without this thread nothing is ever answered again
-                LOG.error("The newest checkpoint could not be signed, or not written to {}: tried again", file, e);
+                LOG.error("Could not sign the latest checkpoint or write it to {}; retrying", file, e);
                 failed(true);
             }
         }

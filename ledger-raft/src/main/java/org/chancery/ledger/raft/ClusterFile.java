@@ -168,8 +168,8 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
     private static LedgerException.Unavailable unusable(Path file, int line, String why) {
         return new LedgerException.Unavailable(
                 file + " cannot be used, line " + line + ": " + why
-                        + ". Nothing was started; mend that line. If you copy the file from another node instead, run"
-                        + " './chancery join --renew' here before the next start: a key of the group that came meanwhile"
+                        + ". Nothing was started; fix that line. If you copy the file from another node instead, run"
+                        + " './chancery join --renew' here before the next start: a group key added in the meantime"
                         + " would be missing otherwise",
                 null);
     }
@@ -209,7 +209,7 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
         try {
             return Base64.getEncoder().encodeToString(certificate.getEncoded());
         } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a certificate that was read cannot be written", e);
+            throw new IllegalStateException("cannot encode a parsed certificate", e);
         }
     }
 

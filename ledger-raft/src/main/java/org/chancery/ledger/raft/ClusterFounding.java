@@ -76,7 +76,7 @@ public final class ClusterFounding {
                 try (var files = Files.list(seat.data())) {
                     if (files.anyMatch(file -> file.getFileName().toString().startsWith("voter-"))) {
                         throw new LedgerException.Unavailable(
-                                seat.data() + " holds a voter already. Nothing was changed; name new folders", null);
+                                seat.data() + " already holds a voter. Nothing was changed; choose new directories", null);
                     }
                 }
             } catch (IOException e) {

@@ -42,7 +42,7 @@ final class DiskWatch implements AutoCloseable {
             try {
                 turn();
             } catch (RuntimeException e) { // it is tried again, whatever it was
-                LOG.warn("{} could not be stopped or started for want of room; it is tried again", slot.id(), e);
+                LOG.warn("Could not suspend or resume {} after a change in disk space; retrying", slot.id(), e);
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(PACE_MILLIS);
@@ -62,12 +62,12 @@ final class DiskWatch implements AutoCloseable {
         if (aside && room) {
             group.start(slot.id());
             aside = false;
-            LOG.info("{} is back: its disk has room again", slot.id());
+            LOG.info("{} has resumed: its disk has space again", slot.id());
         } else if (!aside && disk.isSpent() && !leads()) {
             aside = true;
-            LOG.error("{} stands aside until its disk has room: {}. Nothing is lost", slot.id(), disk.words());
+            LOG.error("{} is suspended until its disk has space: {}. Nothing is lost", slot.id(), disk.words());
             slot.refused(new LedgerException.Unavailable(
-                    slot.id() + " stands aside until its disk has room: " + disk.words(), null));
+                    slot.id() + " is suspended until its disk has space: " + disk.words(), null));
             group.stop(slot.id());
         }
     }

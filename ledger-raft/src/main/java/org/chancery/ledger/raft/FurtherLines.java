@@ -42,8 +42,8 @@ final class FurtherLines {
         if (had && files.isInToken()) {
             throw refused(
                     line,
-                    "its key lies in a token, and the settings name none",
-                    "Name the token again (chancery.signatures.token.…)");
+                    "its key is in a token, and none is configured",
+                    "Configure the token again (chancery.signatures.token.…)");
         }
         String file = files.current();
         List<Path> all = voters.stream().map(voter -> voter.logKey(file)).toList();
@@ -51,11 +51,11 @@ final class FurtherLines {
         if (had && found.isEmpty()) {
             throw refused(
                     line,
-                    "its key is in no voter's folder (keys/" + file + " in " + data + "/voter-*)",
+                    "its key is in no voter's directory (keys/" + file + " in " + data + "/voter-*)",
                     "Put keys/" + file + " and its password back from a backup of any voter");
         }
         SigningKey key = LogKey.further(found.orElse(all.getFirst()), origin, line);
-        keep(files, file, key, begun, "Put the key of before back: keys/" + file + " and its password");
+        keep(files, file, key, begun, "Restore the previous key: keys/" + file + " and its password");
         all.stream().filter(Files::notExists).forEach(key::copyTo);
         return key;
     }
@@ -68,8 +68,8 @@ final class FurtherLines {
                 KeyFiles.inToken(place.key()),
                 key,
                 begun,
-                "Name the key of before again (chancery.signatures.token.key and the rest of its settings). A new key"
-                        + " of the token comes by ./chancery keys rotate --line p-256 --label LABEL");
+                "Configure the previous key again (chancery.signatures.token.key and related settings). To use a new key"
+                        + " in the token, run ./chancery keys rotate --line p-256 --label LABEL");
     }
 
     private void keep(KeyFiles files, String place, NoteSigner key, boolean begun, String remedy) {
@@ -78,7 +78,7 @@ final class FurtherLines {
         if (begun && known.filter(before -> !before.equals(opened)).isPresent()) {
             throw refused(
                     key.algorithm(),
-                    "the key that is there now (" + opened.text() + ") is not the one of before ("
+                    "the current key (" + opened.text() + ") differs from the previous one ("
                             + known.get().text() + ")",
                     remedy);
         }
@@ -88,7 +88,7 @@ final class FurtherLines {
     private static LedgerException.Unavailable refused(SignatureAlgorithm line, String what, String remedy) {
         return new LedgerException.Unavailable(
                 "The log has signed with " + line.label().toUpperCase(Locale.ROOT) + ", but " + what
-                        + ". A new key that no entry tells of would be taken for a forger's. Nothing was changed: "
+                        + ". A new key that no entry announces would look forged. Nothing was changed: "
                         + remedy + ", then start again. If no copy is left: ./chancery keys lost --line "
                         + line.label() + " (OPERATING, keys).",
                 null);

@@ -61,10 +61,10 @@ final class GroupKeys {
                 .forEach(generations -> generations.forEach(all::putIfAbsent));
         if (all.isEmpty() && begun) {
             throw new LedgerException.Unavailable(
-                    "The log has entries, but no voter can open the key they are sealed under: keys/group.keys and"
-                            + " keys/member.p12 fit together in none of "
+                    "The log has entries, but no voter can unwrap the key that encrypts them: keys/group.keys and"
+                            + " keys/member.p12 match in none of "
                             + members.stream().map(Member::id).toList()
-                            + ". Nothing was changed: put the keys folder of any voter back from a backup, then start"
+                            + ". Nothing was changed: restore the keys directory of any voter from a backup, then start"
                             + " again.",
                     null);
         }
@@ -130,7 +130,7 @@ final class GroupKeys {
         }
         String own = Optional.ofNullable(offer.wrapped().get(member.id()))
                 .orElseThrow(() -> new LedgerException.Unreadable(
-                        "The group's key " + offer.generation() + " is not for " + member.id(), null));
+                        "The group's key " + offer.generation() + " is not wrapped for " + member.id(), null));
         byte[] secret = member.key().unwrap(Base64.getDecoder().decode(own), info(offer.generation(), member.id()));
         Map<Long, byte[]> all = new LinkedHashMap<>(generations);
         all.put(id, secret);
@@ -206,9 +206,9 @@ final class GroupKeys {
         String head = lines.isEmpty() ? "" : lines.getFirst();
         if (head.startsWith(FAMILY) && !head.equals(HEAD)) {
             throw new LedgerException.Unavailable(
-                    "The group's keys in " + file + " begin with " + head + ", this program knows " + HEAD
+                    "The group's keys in " + file + " begin with " + head + ", this program supports " + HEAD
                             + ". Nothing was changed: use the version of the program that wrote them, or, if none did,"
-                            + " move the file away and start again: it is written anew from the other voters'.",
+                            + " move the file away and start again: it is rebuilt from the other voters' files.",
                     null);
         }
         return head.equals(HEAD);

@@ -73,8 +73,8 @@ public final class KeyChange {
     private static void requireNone(Set<SignatureAlgorithm> unannounced) {
         if (!unannounced.isEmpty()) {
             throw new LedgerException.Unavailable(
-                    "A key of the log was changed half-way, and what is signed now would be taken for a forger's. Nothing"
-                            + " is lost: repeat the command ./chancery keys … as it was, then start again"
+                    "A log key change is incomplete, and new signatures would look forged. Nothing"
+                            + " is lost: repeat the same ./chancery keys … command, then start again"
                             + " (OPERATING, keys).",
                     null);
         }
@@ -209,7 +209,7 @@ public final class KeyChange {
             append(group, order, List.of(ending.ends(ordered(group))), false);
         } catch (LedgerException.Unavailable gone) {
             LOG.warn(
-                    "The stolen key cannot sign that it was stolen; only who checks the officers learns it: {}",
+                    "The stolen key cannot sign its revocation; only verifiers that check the officers will see it: {}",
                     gone.getMessage());
         }
     }
@@ -226,8 +226,8 @@ public final class KeyChange {
         if (since.isAfter(clock.instant())) {
             throw new LedgerException.Unavailable(
                     "The key was not changed: " + since
-                            + " is still to come. Give the earliest moment, in UTC, since which"
-                            + " somebody else may have had the key.",
+                            + " is in the future. Give the earliest time, in UTC, at which"
+                            + " the key may have been compromised.",
                     null);
         }
     }
@@ -243,7 +243,7 @@ public final class KeyChange {
             List<Long> entries = appendTheft(lost, since, order);
             return new LogKeys.Change(files.present().text(), entries);
         } catch (MalformedTextException e) {
-            throw new LedgerException.Unavailable("Nothing was recorded: this is no verifier key: " + key, e);
+            throw new LedgerException.Unavailable("Nothing was recorded: this is not a verifier key: " + key, e);
         }
     }
 
@@ -253,7 +253,7 @@ public final class KeyChange {
                 new KeyFiles(config.data(), lost.algorithm()).known().flatMap(key -> KeySuccession.heir(events, key));
         if (!lost.name().equals(config.origin()) || present.filter(lost::equals).isPresent()) {
             throw new LedgerException.Unavailable(
-                    "Nothing was recorded: this is the log's present key, or not one of this log.", null);
+                    "Nothing was recorded: this is the log's current key, or not a key of this log.", null);
         }
     }
 
@@ -331,9 +331,9 @@ public final class KeyChange {
             }
             if (System.nanoTime() > end && demanded) {
                 throw new LedgerException.Unavailable(
-                        "The key was not changed: the witnesses that witnesses.policy asks for have not signed the entry"
-                                + " that names the new key, and under the old one they cannot later. The old key is in"
-                                + " use. See that they answer, then repeat the command.",
+                        "The key was not changed: the witnesses required by witnesses.policy have not signed the entry"
+                                + " that announces the new key, and cannot do so later under the old one. The old key is in"
+                                + " use. Make sure they are reachable, then repeat the command.",
                         null);
             }
             if (System.nanoTime() > end) {
@@ -348,7 +348,7 @@ public final class KeyChange {
             ReceiptText read = ReceiptText.parse(receipt.getBytes(StandardCharsets.UTF_8));
             return policy.on(read.checkpoint().note()).met();
         } catch (MalformedTextException e) {
-            throw new IllegalStateException("a receipt of ours parses", e);
+            throw new IllegalStateException("cannot parse a receipt issued by this log", e);
         }
     }
 }

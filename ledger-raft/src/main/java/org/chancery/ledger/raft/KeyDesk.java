@@ -100,7 +100,7 @@ final class KeyDesk implements AutoCloseable {
                 TimeUnit.MILLISECONDS.sleep(AGAIN.toMillis());
             }
         } catch (InterruptedException closed) {
-            LOG.debug("Closed while learning what became of the log's keys");
+            LOG.debug("Closed while synchronising the key history");
         }
     }
 
@@ -110,7 +110,7 @@ final class KeyDesk implements AutoCloseable {
                     .events(origin)
                     .containsAll(succession.entries().ordered());
         } catch (LedgerException notNow) {
-            LOG.debug("Whether log.keys is whole cannot be told", notNow);
+            LOG.debug("Cannot determine whether log.keys is complete", notNow);
             return false;
         }
     }
@@ -128,7 +128,7 @@ final class KeyDesk implements AutoCloseable {
     void awaitAbreast() {
         if (!ledger.status().quorum()) { // the start has waited for one
             throw new LedgerException.Unavailable(
-                    "The key was not changed: nobody leads the log. Most nodes must run, this one included. See that they"
+                    "The key was not changed: the log has no leader. A majority must run, including this node. Make sure they"
                             + " do, then repeat the command.",
                     null);
         }
@@ -164,7 +164,7 @@ final class KeyDesk implements AutoCloseable {
         while (true) {
             try {
                 long term = ledger.status().term();
-                String leader = members.leader().orElseThrow(() -> new LedgerException.NoQuorum("nobody leads"));
+                String leader = members.leader().orElseThrow(() -> new LedgerException.NoQuorum("there is no leader"));
                 byte[] question =
                         new Proposal(term, entry.in(term, refused)).encode().toByteArray();
                 byte[] answer =
@@ -180,7 +180,7 @@ final class KeyDesk implements AutoCloseable {
                     return index;
                 }
                 LOG.error(
-                        "Entry {} stands where an order about keys should: a node that led may be in other hands",
+                        "Entry {} has the id of a key change but other content: a former leader may be compromised",
                         index);
                 refused = index;
                 rest(end, late);
@@ -196,7 +196,7 @@ final class KeyDesk implements AutoCloseable {
     private static void rest(long end, String late) {
         LockSupport.parkNanos(PAUSE.toNanos());
         if (Thread.currentThread().isInterrupted() || System.nanoTime() > end) {
-            throw new LedgerException.Unavailable(late + ". Repeat the command, as it was.", null);
+            throw new LedgerException.Unavailable(late + ". Repeat the same command.", null);
         }
     }
 
@@ -207,7 +207,7 @@ final class KeyDesk implements AutoCloseable {
                 .entries()
                 .ordered(ledger.head().size(), asked.entry().publicPart())
                 .isEmpty()) {
-            throw new LedgerException.Unavailable("No officer whom officers.vkey names here ordered this entry", null);
+            throw new LedgerException.Unavailable("No officer in this node's officers.vkey authorised this entry", null);
         }
         Committed committed = ledger.append(asked.entry(), asked.decidedIn());
         slot.delivery().passOn(ledger.leaf(committed.index()));
@@ -264,7 +264,7 @@ final class KeyDesk implements AutoCloseable {
             }
             return ours;
         } catch (MalformedTextException | LedgerException e) {
-            LOG.warn("Another node's log.keys was not taken: {}", e.getMessage());
+            LOG.warn("Rejected another node's log.keys: {}", e.getMessage());
             return false;
         }
     }

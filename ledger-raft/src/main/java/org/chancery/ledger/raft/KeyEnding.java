@@ -73,9 +73,9 @@ record KeyEnding(KeyEvent.Added added, Optional<Instant> theft) {
     /** Done once more, it would call the new key stolen since before it was made, and void its receipts for ever. */
     static LedgerException.Unavailable recordedAlready(Instant since) {
         return new LedgerException.Unavailable(
-                "The key was not changed: the theft since " + since + " is in the log already, and the present key was"
-                        + " made after it. Nothing is lost: start the node. If somebody else may have the present key too,"
-                        + " give the moment since which they may have had that one.",
+                "The key was not changed: the theft since " + since + " is already in the log, and the current key was"
+                        + " created after it. Nothing is lost: start the node. If the current key may also be compromised,"
+                        + " give the time of that compromise.",
                 null);
     }
 }

@@ -84,8 +84,8 @@ final class KeyEntries {
                 .filter(known -> known.ordered(text(publicPart), origin, index).isEmpty())
                 .isPresent()) {
             LOG.error(
-                    "Entry {} speaks of keys of the log, and no officers whom {} names ordered that. It is not followed."
-                            + " If the file is not as on the other nodes, mend it and start this one again; otherwise find"
+                    "Entry {} changes the log's keys but was not authorised by the officers in {}. It is ignored."
+                            + " If the file differs from the other nodes', fix it and restart this node; otherwise find"
                             + " out who wrote the entry",
                     index,
                     officers);
@@ -126,8 +126,8 @@ final class KeyEntries {
         }
         return officers(officers)
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        "Whether officers ordered an entry about the log's keys cannot be told: " + officers
-                                + " is gone or cannot be read. Nothing is lost: copy it from another node",
+                        "Cannot determine whether officers authorised a log key entry: " + officers
+                                + " is missing or unreadable. Nothing is lost: copy it from another node",
                         null))
                 .ordered(record, origin, index);
     }

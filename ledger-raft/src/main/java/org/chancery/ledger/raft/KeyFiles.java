@@ -180,7 +180,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
     /** As {@link #known}. */
     VerifierKey present() {
         return known().orElseThrow(() -> new LedgerException.Unavailable(
-                "The key was not changed: " + data.resolve("log.vkey") + " must tell the present one (" + line.label()
+                "The key was not changed: " + data.resolve("log.vkey") + " must contain the current key (" + line.label()
                         + "). Put the file back, or write the log's verifier key into it.",
                 null));
     }
@@ -302,7 +302,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
             Optional<byte[]> policy = VoterFolder.read(file);
             return policy.isPresent() ? Optional.of(WitnessPolicy.parse(text(policy.get()))) : Optional.empty();
         } catch (MalformedTextException e) {
-            throw new LedgerException.Unavailable(file + " cannot be read (line " + e.line() + "): mend it first.", e);
+            throw new LedgerException.Unavailable(file + " cannot be read (line " + e.line() + "): fix it first.", e);
         }
     }
 
@@ -313,8 +313,8 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         } catch (MalformedTextException e) {
             throw new LedgerException.Unavailable(
                     data.resolve("log.keys") + " is damaged (line " + e.line()
-                            + "). Put it back from a backup, or from whoever fetched it: every copy proves itself."
-                            + " Without it nobody can be shown what became of the log's earlier keys.",
+                            + "). Restore it from a backup or from anyone who downloaded it: every copy is self-verifying."
+                            + " Without it, the history of the log's earlier keys cannot be proven.",
                     e);
         }
     }

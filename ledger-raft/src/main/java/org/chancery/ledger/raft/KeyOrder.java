@@ -67,7 +67,7 @@ public final class KeyOrder {
             signatories.add(new Signatory(key, publicKey));
         }
         if (signatories.size() < needed) {
-            throw refused(needed + " different officers must order it, and " + signatories.size() + " did");
+            throw refused(needed + " different officers must authorise it, and " + signatories.size() + " did");
         }
         return new KeyOrder(origin, List.copyOf(signatories));
     }
@@ -79,7 +79,7 @@ public final class KeyOrder {
      */
     public static void requirePlain(String name) {
         if (name.contains("\"") || name.contains("\\")) {
-            throw refused("an officer's name has no quotation marks and no backslashes: " + name);
+            throw refused("an officer's name must not contain quotation marks or backslashes: " + name);
         }
     }
 
@@ -128,9 +128,9 @@ public final class KeyOrder {
             throw refused(file + " cannot be read: " + e.getMessage());
         } catch (MalformedTextException e) {
             throw refused(file + " cannot be read: its line " + e.line()
-                    + " is no verifier key of an officer, or is there twice, or nobody is named yet");
+                    + " is not an officer's verifier key or is a duplicate, or the file lists no officer");
         }
-        throw refused("nobody may order it yet: put the officers' verifier keys into " + file + ", one a line");
+        throw refused("no officers are configured: put their verifier keys into " + file + ", one per line");
     }
 
     private static LedgerException.Unavailable refused(String why) {

@@ -39,7 +39,7 @@ public final class KeyRecovery {
     public LogKeys.Rebuilt run() {
         Path file = config.data().resolve("log.keys");
         if (Files.exists(file)) {
-            throw refused(file + " is there. If it is not whole, move it away first");
+            throw refused(file + " exists. If it is incomplete, move it away first");
         }
         Officers officers = officers(files.officers());
         if (!LocalGroup.hasBegun(config)) {
@@ -65,7 +65,7 @@ public final class KeyRecovery {
             });
             if (receipts.isEmpty() || receipts.size() > MOST) {
                 throw refused("the log has " + receipts.size() + " entries about keys that the officers of "
-                        + files.officers() + " ordered, and " + leftOut.size() + " that they did not");
+                        + files.officers() + " authorised, and " + leftOut.size() + " that they did not");
             }
             files.history(new KeyHistory(receipts));
             return new LogKeys.Rebuilt(told, leftOut);
@@ -100,13 +100,13 @@ public final class KeyRecovery {
             return Officers.parse(Files.readString(file));
         } catch (IOException | MalformedTextException e) {
             throw new LedgerException.Unavailable(
-                    "log.keys was not made again: " + file + " must name those who may order changes of keys, also who"
-                            + " could then and no longer can.",
+                    "log.keys was not rebuilt: " + file + " must list the officers who may authorise key changes, including"
+                            + " former officers.",
                     e);
         }
     }
 
     private static LedgerException.Unavailable refused(String why) {
-        return new LedgerException.Unavailable("log.keys was not made again: " + why + ".", null);
+        return new LedgerException.Unavailable("log.keys was not rebuilt: " + why + ".", null);
     }
 }

@@ -122,7 +122,7 @@ final class KeySuccession {
         } catch (RuntimeException e) {
             whole = false;
             keys.withhold();
-            LOG.error("With which key the log signs could not be settled here", e);
+            LOG.error("Could not determine the log's signing key on this node", e);
         }
         if (whole) {
             changed.accept(List.of(keys.verifierKey()));
@@ -210,21 +210,21 @@ final class KeySuccession {
             try {
                 byte[] refusal = members.ask(other, NEXT, sealed(other, next.file(), naming), PATIENCE);
                 if (refusal.length > 0) {
-                    without.add(other + " refuses it: " + new String(refusal, StandardCharsets.UTF_8));
+                    without.add(other + " rejects it: " + new String(refusal, StandardCharsets.UTF_8));
                 }
             } catch (LedgerException.Unavailable away) {
-                without.add(other + " does not answer");
+                without.add(other + " does not respond");
             }
         }
         int all = others.size() + 1;
         if (without.size() >= all - all / 2) {
             throw new LedgerException.Unavailable(
                     "The key was not changed: of " + all
-                            + " nodes most must have the next one before the old one ends, but "
-                            + String.join("; ", without) + ". Mend that, then repeat the command.",
+                            + " nodes, a majority must have the next key before the old one is retired, but "
+                            + String.join("; ", without) + ". Fix that, then repeat the command.",
                     null);
         }
-        without.forEach(one -> LOG.warn("One node gets the log's next key later: {}", one));
+        without.forEach(one -> LOG.warn("One node will get the log's next key later: {}", one));
     }
 
     private byte[] prepare(byte[] sealed) {
@@ -234,13 +234,13 @@ final class KeySuccession {
                     .filter(KeyEvent.Added.class::isInstance)
                     .map(KeyEvent.Added.class::cast)
                     .findFirst()
-                    .orElseThrow(() -> new IOException("no officer whom its officers.vkey names ordered the change"));
+                    .orElseThrow(() -> new IOException("no officer in its officers.vkey authorised the change"));
             KeyFiles line = new KeyFiles(data, added.key().algorithm());
             if (line.known().filter(added.key()::equals).isPresent()) {
                 return DONE; // a command that is repeated
             }
             if (line.known().filter(added.after()::equals).isEmpty()) {
-                throw new IOException("it signs with another key than the one that is to end");
+                throw new IOException("its active key is not the one being retired");
             }
             line.begin(slot.folder(), install(line, files, added.key()), added.after());
             if (line.line() == SignatureAlgorithm.ED25519) {
@@ -248,7 +248,7 @@ final class KeySuccession {
             }
             return DONE;
         } catch (IOException | LedgerException e) {
-            LOG.warn("The log's next key was not taken: {}", e.getMessage());
+            LOG.warn("Rejected the log's next key: {}", e.getMessage());
             return String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8);
         }
     }
@@ -267,7 +267,7 @@ final class KeySuccession {
         if (line.fileOf(expected, slot.folder()).isEmpty()) {
             Files.delete(place);
             Files.delete(passwordOf(place));
-            throw new IOException("the key that was sent is not the one that was ordered");
+            throw new IOException("the received key is not the authorised one");
         }
         return file;
     }
@@ -305,7 +305,7 @@ final class KeySuccession {
     private byte[] present(byte[] question) {
         String[] asked = new String(question, StandardCharsets.UTF_8).split("\n");
         if (keys.logKey().isEmpty()) {
-            throw new LedgerException.Unavailable(slot.id() + " has no key to sign for the log with either", null);
+            throw new LedgerException.Unavailable(slot.id() + " has no log signing key either", null);
         }
         KeyFiles line = new KeyFiles(data, SignatureAlgorithm.of(asked[1]).orElseThrow());
         return sealed(asked[0], line.current(), DONE);
@@ -325,8 +325,8 @@ final class KeySuccession {
         settle(List.of());
         return keys.logKey()
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        "This node has no key to sign for the log with, and no other node has given it one yet. It signs"
-                                + " nothing until then; the ledger goes on",
+                        "This node has no log signing key, and no peer has provided one yet. It signs"
+                                + " nothing until then; the ledger keeps running",
                         null));
     }
 
@@ -337,7 +337,7 @@ final class KeySuccession {
             LOG.info("{} gave this node the log's key ({})", other, line.line().label());
             return true;
         } catch (IOException | LedgerException notYet) {
-            LOG.debug("{} gave no key", other, notYet);
+            LOG.debug("{} provided no key", other, notYet);
             return false;
         }
     }

@@ -58,7 +58,7 @@ final class LeaderChoice implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (IOException | RuntimeException e) {
-                LOG.debug("The lead has not moved yet", e);
+                LOG.debug("Leadership has not moved yet", e);
             }
         }
     }
@@ -100,7 +100,7 @@ final class LeaderChoice implements AutoCloseable {
         try {
             voter.lines().transfer(group.getMemberId().getGroupId(), leader, self, PATIENCE);
         } catch (IOException | RuntimeException e) {
-            LOG.debug("{} leads {} on", leader, group.getMemberId(), e);
+            LOG.debug("{} still leads {}", leader, group.getMemberId(), e);
         }
     }
 

@@ -84,7 +84,7 @@ final class Leadership {
 
     private String why() {
         return member.isLeader()
-                ? answering() + " of " + voters() + " voters answer, " + majority() + " are needed"
+                ? answering() + " of " + voters() + " voters respond, " + majority() + " are needed"
                 : "this voter does not lead the group";
     }
 }

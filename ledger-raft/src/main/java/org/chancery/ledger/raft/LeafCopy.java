@@ -82,7 +82,7 @@ final class LeafCopy {
                 throw new IOException("the leader says it has " + part.size() + " leaves and sent none");
             }
             if (reached == from) {
-                throw damaged(store, "it holds a record already that the leader has further on");
+                throw damaged(store, "it already holds a record that the leader has at a later index");
             }
         }
     }
@@ -145,7 +145,7 @@ final class LeafCopy {
                 0,
                 what,
                 "Nothing more was copied. Compare the roots of the other voters and of the witnesses. If they agree with"
-                        + " the leader's, move the folder " + store.folder() + " away, keep it as evidence and start"
+                        + " the leader's, move the directory " + store.folder() + " away, keep it as evidence and start"
                         + " again: the voter then gets the whole log from the leader. Otherwise the leader's store is"
                         + " the one to move away");
     }

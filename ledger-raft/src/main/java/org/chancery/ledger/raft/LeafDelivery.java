@@ -90,7 +90,7 @@ final class LeafDelivery {
         try {
             told.committed(leaf);
         } catch (RuntimeException e) {
-            LOG.error("The follower failed on leaf {}", leaf.index(), e);
+            LOG.error("The commit listener failed on leaf {}", leaf.index(), e);
         }
     }
 }

@@ -32,7 +32,7 @@ public final class LineChange {
     public LineChange(QuorumConfig config, Signing.Algorithm algorithm, Clock clock) {
         ClusterFile.requireNone(
                 config.data(),
-                "With which lines a cluster signs was settled when it was founded and cannot change yet");
+                "A cluster's signature algorithms are fixed when it is created and cannot be changed yet");
         this.config = config;
         this.keys = new KeyChange(config, clock);
         this.algorithm = algorithm;
@@ -49,10 +49,10 @@ public final class LineChange {
             boolean signs = new KeyFiles(config.data(), line).known().isPresent();
             if (isAsked(config.signing(), algorithm) && !signs) {
                 throw notOrdered(
-                        line, "The settings ask for signatures of %s, which this log has not had so far", "begin");
+                        line, "The settings enable %s signatures, which this log has not used so far", "begin");
             }
             if (!isAsked(config.signing(), algorithm) && signs) {
-                throw notOrdered(line, "The log signs with %s too, and the settings no longer ask for it", "end");
+                throw notOrdered(line, "The log also signs with %s, but the settings no longer enable it", "end");
             }
         }
     }
@@ -60,8 +60,8 @@ public final class LineChange {
     private static LedgerException.Unavailable notOrdered(SignatureAlgorithm line, String what, String order) {
         return new LedgerException.Unavailable(
                 what.formatted(line.label().toUpperCase(Locale.ROOT))
-                        + " (chancery.signatures.…). Whoever demands that line has to learn it from an entry. Nothing"
-                        + " was changed: put the setting back, or have an officer order it: ./chancery keys " + order
+                        + " (chancery.signatures.…). Verifiers that require it must learn of the change from an entry. Nothing"
+                        + " was changed: revert the setting, or have an officer authorise it: ./chancery keys " + order
                         + " --line " + line.label() + " --as NAME=FILE (OPERATING, keys).",
                 null);
     }
@@ -76,7 +76,7 @@ public final class LineChange {
         KeyOrder order = KeyOrder.of(config.origin(), files.officers(), officers, 1);
         keys.requireLog();
         if (!isAsked(config.signing(), algorithm)) {
-            throw refused("the settings do not ask for this line (chancery.signatures.further)");
+            throw refused("the settings do not enable this algorithm (chancery.signatures.further)");
         }
         if (files.next().isEmpty()) {
             KeyChange.requireAnnounced(config.data());

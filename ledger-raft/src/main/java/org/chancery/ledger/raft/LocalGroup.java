@@ -151,7 +151,7 @@ public final class LocalGroup implements AutoCloseable {
         }
         ClusterFile.requireNone(
                 config.data(),
-                "Its group's key is renewed whenever a node is removed or gets a new certificate (OPERATING, clusters)");
+                "Its group key is rotated whenever a node is removed or gets a new certificate (OPERATING, clusters)");
         return new SharedKeys(config, Seats.of(config).here(), Optional.empty()).renew(lost);
     }
 

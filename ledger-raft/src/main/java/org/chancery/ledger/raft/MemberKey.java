@@ -125,7 +125,7 @@ final class MemberKey {
             System.arraycopy(ciphertext, 0, wrapped, encapsulation.length, ciphertext.length);
             return wrapped;
         } catch (InvalidCipherTextException e) {
-            throw new IllegalStateException("HPKE could not seal", e);
+            throw new IllegalStateException("HPKE encryption failed", e);
         }
     }
 

@@ -95,7 +95,7 @@ final class MemberLines implements AutoCloseable {
         }
         if (reply == null || !reply.isSuccess()) {
             throw new IOException(
-                    request.getServerId() + " refused to answer", reply == null ? null : reply.getException());
+                    request.getServerId() + " rejected the request", reply == null ? null : reply.getException());
         }
         return reply;
     }

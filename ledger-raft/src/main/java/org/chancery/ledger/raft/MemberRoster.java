@@ -73,7 +73,7 @@ final class MemberRoster implements Roster {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a certificate that was read has a hash", e);
+            throw new IllegalStateException("cannot hash a parsed certificate", e);
         }
     }
 
@@ -143,7 +143,7 @@ final class MemberRoster implements Roster {
                 told.put(GENERATION, offer.generation());
                 told.put(KEYS, offer.wrapped());
             } catch (NodeChanges.Refused e) {
-                throw new IllegalArgumentException("an order that nobody could follow", e);
+                throw new IllegalArgumentException("invalid membership change", e);
             }
         }
         return told;
@@ -173,7 +173,7 @@ final class MemberRoster implements Roster {
                 .map(peer -> peer.getId().toStringUtf8())
                 .toList());
         voted.removeAll(now);
-        voted.forEach(id -> requireOrdered(list.isGone(id), id + " votes no more"));
+        voted.forEach(id -> requireOrdered(list.isGone(id), id + " no longer votes"));
         voted.clear();
         voted.addAll(now);
     }
@@ -181,10 +181,10 @@ final class MemberRoster implements Roster {
     private void requireOrdered(boolean ordered, String what) {
         if (!ordered) {
             throw new LedgerException.Unavailable(
-                    "By the Raft log " + what
-                            + ", and no entry of the ledger orders that: the node that led may be in other"
-                            + " hands. This voter takes no more; compare the lists of nodes on the other nodes, and remove"
-                            + " the one that led",
+                    "According to the Raft log " + what
+                            + ", but no ledger entry authorises that: the leader may be"
+                            + " compromised. This voter has stopped; compare the node lists on the other nodes, and remove"
+                            + " the node that was the leader",
                     null);
         }
     }
@@ -206,8 +206,8 @@ final class MemberRoster implements Roster {
             follow(signed.get().order(), NodeChanges.of(list, signed.get().order()), offer(told));
         } catch (NodeChanges.Refused e) {
             LOG.error(
-                    "An entry of the log orders other nodes, and is not followed: {}. Find out which node wrote it, and"
-                            + " whether it is in other hands",
+                    "Ignoring an invalid membership change in the log: {}. Find out which node wrote it, and"
+                            + " whether that node is compromised",
                     e.getMessage());
         }
     }
@@ -226,16 +226,16 @@ final class MemberRoster implements Roster {
         boolean wasLogOnly = isLogOnly(slot.id());
         nodes.change(next);
         LOG.info(
-                "List {} of the nodes is in force: {}",
+                "Node list version {} is now active: {}",
                 next.number(),
                 next.places().stream().map(Place::id).toList());
         if (!stays) {
             LOG.warn(
-                    "This node ({}) was removed from its cluster. Stop it, and destroy its data folder: it holds keys",
+                    "This node ({}) was removed from its cluster. Stop it and destroy its data directory, which holds keys",
                     slot.id());
         } else if (wasLogOnly != isLogOnly(slot.id())) {
             LOG.warn(
-                    "This node ({}) has the role {} now. Start it again: it then runs {} engine, database and console",
+                    "This node ({}) now has the role {}. Restart it to run {} engine, database and console",
                     slot.id(),
                     next.role(slot.id()).word(),
                     wasLogOnly ? "with" : "without");
@@ -247,7 +247,7 @@ final class MemberRoster implements Roster {
         try {
             keys.adopt(slot.id(), offer);
         } catch (LedgerException.Unreadable e) {
-            LOG.error("The group's new key {} cannot be opened here", offer.generation(), e);
+            LOG.error("Cannot unwrap the new group key {} on this node", offer.generation(), e);
         }
     }
 

@@ -62,7 +62,7 @@ final class MemberTls {
         private void check(X509Certificate[] chain) throws CertificateException {
             if (chain == null || chain.length == 0 || !group.get().contains(chain[0])) {
                 refused(chain);
-                throw new CertificateException("the peer is no member of this group");
+                throw new CertificateException("the peer is not a member of this group");
             }
         }
 
@@ -72,7 +72,7 @@ final class MemberTls {
             long last = toldAt.get();
             if ((last == 0 || now - last > TELL_AGAIN.toNanos()) && toldAt.compareAndSet(last, now)) {
                 LOG.warn(
-                        "A stranger was refused: it showed {}, which is no member of this group",
+                        "Rejected a connection from outside this group: it presented {}",
                         chain == null || chain.length == 0
                                 ? "no certificate"
                                 : "a certificate for " + chain[0].getSubjectX500Principal() + ", SHA-256 "

@@ -40,10 +40,10 @@ final class MembersOnly implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         if (isAdministration(call.getMethodDescriptor())) {
             LOG.warn(
-                    "A node asked for {} and was refused: no node of this program does that, so it may be in other hands",
+                    "Rejected a call to {}: no Chancery node makes this call, so the sender may be compromised",
                     call.getMethodDescriptor().getFullMethodName());
             call.close(
-                    Status.PERMISSION_DENIED.withDescription("members do not administer each other"), new Metadata());
+                    Status.PERMISSION_DENIED.withDescription("admin calls between members are not allowed"), new Metadata());
             return new ServerCall.Listener<>() {};
         }
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
@@ -56,8 +56,8 @@ final class MembersOnly implements ServerInterceptor {
                 Set<X509Certificate> now = group.get();
                 if (!refused && now != asked && !isMember(session, now)) {
                     refused = true;
-                    LOG.warn("A node that is no member any more was refused");
-                    call.close(Status.PERMISSION_DENIED.withDescription("no member any more"), new Metadata());
+                    LOG.warn("Rejected a node that is no longer a member");
+                    call.close(Status.PERMISSION_DENIED.withDescription("no longer a member"), new Metadata());
                 }
                 asked = now;
                 if (!refused) {

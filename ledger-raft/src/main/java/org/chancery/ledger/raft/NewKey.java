@@ -57,17 +57,17 @@ record NewKey(KeyFiles files, KeyFiles.Next next, VerifierKey key, QuorumConfig 
             QuorumConfig config, Signing.Algorithm algorithm, LogKeys.Reason reason, VoterFolder voter) {
         SignatureAlgorithm line = SharedKeys.line(algorithm);
         if (line == SignatureAlgorithm.P256 && config.signing().token().isPresent()) {
-            throw refused("the P-256 key lies in a token, which makes its keys itself. Make another one there under a"
-                    + " label of its own (OPERATING, keys), then repeat the command with --label LABEL");
+            throw refused("the P-256 key is in a token, which generates its own keys. Create one there under a"
+                    + " new label (OPERATING, keys), then repeat the command with --label LABEL");
         }
         if (!config.signing().further().contains(algorithm)) {
-            throw refused("by its settings the log does not sign with " + line.label()
-                    + " (chancery.signatures.further). Give the settings that the node is started with");
+            throw refused("the log is not configured to sign with " + line.label()
+                    + " (chancery.signatures.further). Use the settings that the node is started with");
         }
         KeyFiles files = new KeyFiles(config.data(), line);
         if (reason instanceof LogKeys.Reason.Routine && files.isInToken()) {
-            throw refused("the present key lies in a token and has to sign the entry that names the next one. Name the"
-                    + " token by the settings and give --label LABEL, or, if the token is gone, order it as lost");
+            throw refused("the current key is in a token and must sign the entry that announces the next one. Configure the"
+                    + " token and give --label LABEL, or, if the token is gone, report the key as lost");
         }
         KeyFiles.Next next = nextFile(files, reason, voter);
         byte[] key =
@@ -78,23 +78,23 @@ record NewKey(KeyFiles files, KeyFiles.Next next, VerifierKey key, QuorumConfig 
     private static NewKey inToken(QuorumConfig config, String label, LogKeys.Reason reason, VoterFolder voter) {
         ClusterFile.requireNone(
                 config.data(),
-                "Its nodes find a token's key by their settings, which cannot change on all of them at one moment");
+                "Its nodes locate a token key through their settings, which cannot be changed on all nodes at once");
         Signing.Token token = config.signing()
                 .token()
-                .orElseThrow(() -> refused("no token is named by the settings (chancery.signatures.token.…)"));
+                .orElseThrow(() -> refused("no token is configured (chancery.signatures.token.…)"));
         KeyFiles files = new KeyFiles(config.data(), SignatureAlgorithm.P256);
         VerifierKey before = files.next().map(KeyFiles.Next::before).orElseGet(files::present);
         byte[] publicKey = TokenKey.open(token.labelled(label), config.origin()).publicKey();
         VerifierKey key = new VerifierKey(config.origin(), SignatureAlgorithm.P256, publicKey);
         if (key.equals(before)) {
             throw refused("the token's key '" + label
-                    + "' is the one that signs already. Make another one there under a label of its own (OPERATING,"
-                    + " keys), and name that");
+                    + "' is already the active key. Create another one there under a new label (OPERATING,"
+                    + " keys), and use that");
         }
         if (files.hasEnded(key)) {
             throw refused(
-                    "the token's key '" + label + "' ended before, as an entry of the log says, and whatever it signs"
-                            + " is refused. Make another one there under a label of its own (OPERATING, keys), and name that");
+                    "the token's key '" + label + "' was revoked by a log entry, and anything it signs"
+                            + " is rejected. Create another one there under a new label (OPERATING, keys), and use that");
         }
         KeyFiles.Next next = underWay(files, begun -> begun.file().equals(KeyFiles.inToken(label)))
                 .orElseGet(() ->
@@ -120,8 +120,8 @@ record NewKey(KeyFiles files, KeyFiles.Next next, VerifierKey key, QuorumConfig 
         Optional<KeyFiles.Next> next = files.next();
         Optional<KeyFiles.Next> elsewhere = next.filter(fits.negate());
         if (elsewhere.filter(files::isInUse).isPresent()) {
-            throw refused("a change of it to " + elsewhere.get().file()
-                    + " is half-way, and that key signs already. Repeat that command first, as it was, then this one");
+            throw refused("a change to " + elsewhere.get().file()
+                    + " is incomplete, and that key is already active. Repeat that command first, then this one");
         }
         return elsewhere.isPresent() ? Optional.empty() : next;
     }

@@ -64,7 +64,7 @@ public final class NewMember {
         String text = VoterFolder.read(clusterFile)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        "There is no file " + clusterFile + ". Copy 'cluster' from the data folder of any node", null));
+                        "There is no file " + clusterFile + ". Copy 'cluster' from the data directory of any node", null));
         ClusterFile list = ClusterFile.parse(clusterFile, text);
         int last = Stream.concat(
                         list.places().stream().map(Place::id),
@@ -87,7 +87,7 @@ public final class NewMember {
             if (id.filter(name -> new VoterFolder(data.resolve(name)).hasStore())
                     .isPresent()) {
                 throw new LedgerException.Unavailable(
-                        data + " holds a voter already. Nothing was changed; name a new folder", null);
+                        data + " already holds a voter. Nothing was changed; choose a new directory", null);
             }
             return id;
         } catch (IOException e) {
@@ -99,12 +99,12 @@ public final class NewMember {
     public static NewMember again(Path data) {
         ClusterFile list = ClusterFile.read(data)
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        data + " belongs to no node of a cluster. Nothing was changed", null));
+                        data + " does not belong to a cluster node. Nothing was changed", null));
         Place old = list.places().stream()
                 .filter(one -> Files.isDirectory(data.resolve(one.id())))
                 .findFirst()
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        "None of the cluster's voters has its folder in " + data + ". Nothing was changed", null));
+                        "None of the cluster's voters has its directory in " + data + ". Nothing was changed", null));
         return new NewMember(data, list, old.id(), old.host(), old.port(), true);
     }
 
@@ -146,7 +146,7 @@ public final class NewMember {
             }
             return false;
         } catch (IOException e) {
-            throw new LedgerException.Unavailable("The cluster cannot be asked: " + e, e);
+            throw new LedgerException.Unavailable("Cannot reach the cluster: " + e, e);
         }
     }
 
@@ -176,17 +176,17 @@ public final class NewMember {
     private static void tellOdd(Admissions given) {
         if (!given.differing().isEmpty()) {
             LOG.warn(
-                    "Most nodes gave the same files, but not all: {}. Compare them: a node may be in other hands",
+                    "Most nodes sent the same files, but not all: {}. Compare them: a node may be compromised",
                     given.differing());
         }
     }
 
     private LedgerException.Unavailable disagreement(Admissions given) {
         return new LedgerException.Unavailable(
-                "The nodes do not agree on whom to believe, and no two of them gave the same: " + given.differing()
-                        + ". One of them may be in other hands, or somebody changed these files on some nodes only. "
+                "No two nodes sent the same trust configuration: " + given.differing()
+                        + ". One of them may be compromised, or these files were changed on some nodes only. "
                         + data
-                        + " was not completed: compare the files, make them alike on all nodes, and repeat the command",
+                        + " was not completed: compare the files, make them identical on all nodes, and repeat the command",
                 null);
     }
 
@@ -220,7 +220,7 @@ public final class NewMember {
             throw new LedgerException.Unavailable(
                     "The cluster's accounts.json is too long to be sent (over 2 MB). Nothing was lost: copy it from a"
                             + " node that you trust to " + own
-                            + ", readable for its owner only, and repeat the command",
+                            + ", make it owner-only, and repeat the command",
                     null);
         }
     }

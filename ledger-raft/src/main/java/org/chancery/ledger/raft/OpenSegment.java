@@ -103,14 +103,14 @@ final class OpenSegment {
             throw new LedgerException.DamagedStore(
                     file.toString(),
                     sound,
-                    "the entry of the Raft log that stands here is damaged",
+                    "the Raft log entry at this offset is damaged",
                     RaftLogFiles.remedy(file.getParent()));
         }
         new FileDisk(file.getParent()).truncate(file, sound);
         LOG.warn(
                 "The Raft log {} ended in entries that were being written when the voter stopped: {} bytes from byte {}"
-                        + " on were cut. None of them was acknowledged by this voter; what the group has committed it"
-                        + " gets from the leader.",
+                        + " on were truncated. This voter had acknowledged none of them; committed entries are"
+                        + " fetched from the leader.",
                 file,
                 segment.written - sound,
                 sound);

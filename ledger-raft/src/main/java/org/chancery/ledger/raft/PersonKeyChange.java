@@ -84,16 +84,16 @@ sealed interface PersonKeyChange {
             byte version = in.readByte();
             char kind = (char) in.readByte();
             if (version != VERSION) {
-                throw new IllegalArgumentException("not a change of person keys of version " + VERSION);
+                throw new IllegalArgumentException("not a subject key change of version " + VERSION);
             }
             return switch (kind) {
                 case 'k' -> new Create(keys(in, in.readUnsignedShort()));
                 case 'e' -> new Erase(in.readUTF());
                 case 'r' -> new Roll();
-                default -> throw new IllegalArgumentException("unknown change of person keys '" + kind + "'");
+                default -> throw new IllegalArgumentException("unknown subject key change '" + kind + "'");
             };
         } catch (IOException e) {
-            throw new IllegalArgumentException("a change of person keys ends too early", e);
+            throw new IllegalArgumentException("truncated subject key change", e);
         }
     }
 

@@ -86,7 +86,7 @@ final class PersonKeyCopy {
         try {
             return PersonKeyTable.decode(table);
         } catch (IllegalArgumentException e) {
-            throw new IOException("of the leader's table of person keys: " + e.getMessage(), e);
+            throw new IOException("the leader's subject key table is invalid: " + e.getMessage(), e);
         }
     }
 }

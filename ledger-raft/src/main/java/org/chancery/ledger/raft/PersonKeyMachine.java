@@ -71,8 +71,8 @@ final class PersonKeyMachine extends DurableMachine {
                     file.toString(),
                     0,
                     e.getMessage(),
-                    "Nothing was changed; this voter does not use it. If the other voters are sound, move this file away"
-                            + " and start again: the voter gets the table of person keys from them. Then destroy the"
+                    "Nothing was changed; this voter will not use it. If the other voters are healthy, move this file away"
+                            + " and restart: the voter copies the subject key table from them. Then destroy the"
                             + " file: a later erasure does not reach the keys in it");
         }
     }
@@ -146,7 +146,7 @@ final class PersonKeyMachine extends DurableMachine {
                     if (failure != null || !reply.isSuccess()) {
                         // Being stopped, usually; the next election makes it do so again.
                         LOG.info(
-                                "{} rewrites its person keys later: {} {}",
+                                "{} will rewrite its subject keys later: {} {}",
                                 server.getId(),
                                 reply,
                                 String.valueOf(failure));
@@ -188,7 +188,7 @@ final class PersonKeyMachine extends DurableMachine {
                 takeSnapshot();
                 done.complete(durable());
             } catch (IOException | RuntimeException e) {
-                LOG.warn("The table of person keys could not be taken over; it is tried again: {}", e.toString());
+                LOG.warn("Could not copy the subject key table; retrying: {}", e.toString());
                 LockSupport.parkNanos(LeafCopy.AGAIN_NANOS);
                 done.completeExceptionally(e);
             } finally {

@@ -37,12 +37,12 @@ final class PersonKeyTable {
     static PersonKeyTable decode(byte[] bytes) {
         int end = bytes.length - DIGEST_BYTES;
         if (end < 0 || !ByteBuffer.wrap(bytes, end, DIGEST_BYTES).equals(digest(bytes, end))) {
-            throw new IllegalArgumentException("its digest does not fit, so it is not as it was written");
+            throw new IllegalArgumentException("its digest does not match, so it has been altered");
         }
         PersonKeyTable table = new PersonKeyTable();
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, 0, end))) {
             if (in.readByte() != VERSION) {
-                throw new IllegalArgumentException("it is not a table of person keys of version " + VERSION);
+                throw new IllegalArgumentException("it is not a subject key table of version " + VERSION);
             }
             table.applied = TermIndex.valueOf(in.readLong(), in.readLong());
             int persons = in.readInt();
@@ -50,11 +50,11 @@ final class PersonKeyTable {
                 table.keys.put(in.readUTF(), key(in));
             }
             if (in.available() > 0) {
-                throw new IllegalArgumentException("it goes on behind its last key");
+                throw new IllegalArgumentException("it has data after its last key");
             }
             return table;
         } catch (IOException e) {
-            throw new IllegalArgumentException("it ends too early", e);
+            throw new IllegalArgumentException("it is truncated", e);
         }
     }
 
@@ -77,7 +77,7 @@ final class PersonKeyTable {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

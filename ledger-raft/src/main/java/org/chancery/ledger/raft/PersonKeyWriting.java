@@ -61,7 +61,7 @@ final class PersonKeyWriting {
             return here(change, named);
         }
         long deadline = System.nanoTime() + timeout.toNanos();
-        LedgerException failure = new LedgerException.NoQuorum("no node leads the keys of persons with a majority");
+        LedgerException failure = new LedgerException.NoQuorum("the subject key group has no leader with a majority");
         do {
             RaftPeerId leader = slot.required().voter().persons().getInfo().getLeaderId();
             if (RaftPeerId.valueOf(slot.id()).equals(leader)) {

@@ -135,7 +135,7 @@ final class Questions implements Members {
                             patience)
                     .toByteArray();
         } catch (IOException e) {
-            throw new LedgerException.Unavailable(member + " did not answer: " + e, e);
+            throw new LedgerException.Unavailable(member + " did not respond: " + e, e);
         }
     }
 
@@ -237,7 +237,7 @@ final class Questions implements Members {
             try {
                 giveTo(other);
             } catch (IOException e) {
-                LOG.info("{} did not take the lead: {}", other.getId(), e.toString());
+                LOG.info("Could not transfer leadership to {}: {}", other.getId(), e.toString());
             }
         }
     }
@@ -276,7 +276,7 @@ final class Questions implements Members {
         String topic = new String(question, 0, end, StandardCharsets.US_ASCII);
         UnaryOperator<byte[]> answerer = answerers.get(topic);
         if (answerer == null) {
-            throw new IllegalStateException("nobody here answers '" + topic + "' yet");
+            throw new IllegalStateException("no handler is registered for '" + topic + "' yet");
         }
         return answerer.apply(Arrays.copyOfRange(question, Math.min(end + 1, question.length), question.length));
     }

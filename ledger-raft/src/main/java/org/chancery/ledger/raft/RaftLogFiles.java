@@ -73,7 +73,7 @@ final class RaftLogFiles {
             if (segments.isEmpty() || last(segments) >= applied) {
                 return;
             }
-            LOG.info("The Raft log in {} ends before entry {}, which is applied: it is begun anew", current, applied);
+            LOG.info("The Raft log in {} ends before applied entry {}: starting a new log", current, applied);
             for (LogSegmentPath segment : segments) {
                 Files.delete(segment.getPath());
             }
@@ -85,8 +85,8 @@ final class RaftLogFiles {
 
     /** The way out for a voter whose Raft log is of no use. */
     static String remedy(Path current) {
-        return "Nothing was changed. If the other voters are sound, move the folder " + current.getParent()
-                + " away and start again: what it held is fetched from them.";
+        return "Nothing was changed. If the other voters are healthy, move the directory " + current.getParent()
+                + " away and restart: its content is fetched from them.";
     }
 
     /** Index of the last entry; an open segment may hold none. {@link OpenSegment} has cut what was torn. */

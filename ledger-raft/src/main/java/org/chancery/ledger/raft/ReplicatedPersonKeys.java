@@ -72,7 +72,7 @@ final class ReplicatedPersonKeys implements PersonKeys {
 
     private void refuseErased(String personId) {
         if (table().erased(personId)) {
-            throw new IllegalStateException("The key of person " + personId + " was erased");
+            throw new IllegalStateException("The key of subject " + personId + " was erased");
         }
     }
 
@@ -147,11 +147,11 @@ final class ReplicatedPersonKeys implements PersonKeys {
                     return true;
                 }
             } catch (IOException e) {
-                LOG.warn("Voter {} could not be asked whether it has forgotten: {}", peer.getId(), e.toString());
+                LOG.warn("Could not query the purge status of voter {}: {}", peer.getId(), e.toString());
                 return false;
             }
             if (System.nanoTime() > deadline) {
-                LOG.warn("Voter {} has not purged an erased key yet; it goes on trying", peer.getId());
+                LOG.warn("Voter {} has not purged an erased key yet; it will keep trying", peer.getId());
                 return false;
             }
             pause();

@@ -98,7 +98,7 @@ final class Reshaping implements AutoCloseable {
     /** Once, for as long as it is the same. */
     private void tell(String group, String why) {
         if (!closed && !String.valueOf(why).equals(told.put(group, String.valueOf(why)))) {
-            LOG.info("Those who vote on the {} are not yet the nodes of the list, it is tried again: {}", group, why);
+            LOG.info("The voters of the {} do not match the node list yet; retrying: {}", group, why);
         }
     }
 
@@ -156,7 +156,7 @@ final class Reshaping implements AutoCloseable {
     /** A new node reads of side ledgers once it runs. Raft would wait for it, and other groups with it. */
     private void requireThere(RaftServer.Division group, String node) throws IOException {
         if (isSide(group) && !questions.takesPart(node, group.getMemberId().getGroupId())) {
-            throw new IOException(node + " has yet to read of it");
+            throw new IOException(node + " has not joined the group yet");
         }
     }
 
@@ -169,7 +169,7 @@ final class Reshaping implements AutoCloseable {
 
     private void set(RaftServer.Division group, List<RaftPeer> peers) throws IOException, InterruptedException {
         voter.configure(group.getMemberId().getGroupId(), peers);
-        LOG.info("Now vote: {}", peers.stream().map(RaftPeer::getId).toList());
+        LOG.info("The voters are now {}", peers.stream().map(RaftPeer::getId).toList());
     }
 
     /** To one whose engine can act, if there is one. The leads of the other groups move by themselves. */

@@ -81,13 +81,13 @@ final class SealedParts implements GroupCipher {
     public byte[] open(UUID recordId, byte[] sealed) {
         ByteBuffer in = ByteBuffer.wrap(sealed);
         if (in.remaining() < HEADER || in.get() != VERSION) {
-            throw new LedgerException.Unreadable("The private part of record " + recordId + " is not sealed", null);
+            throw new LedgerException.Unreadable("The private part of record " + recordId + " is not encrypted", null);
         }
         long keyId = in.getLong();
         byte[] secret = keys.get()
                 .generation(keyId)
                 .orElseThrow(() -> new LedgerException.Unreadable(
-                        "The private part of record " + recordId + " is sealed under key "
+                        "The private part of record " + recordId + " is encrypted with key "
                                 + HexFormat.of().toHexDigits(keyId) + ", which this member does not hold",
                         null));
         byte[] nonce = new byte[NONCE_BYTES];

@@ -60,9 +60,9 @@ final class Seats {
                 throw new LedgerException.Unavailable(
                         data + " holds " + voters.getFirst().getFileName()
                                 + " alone, and no file 'cluster'. Nothing was started or changed. If this is a node of a"
-                                + " cluster, copy that file from any other node's folder, run ./chancery join --renew and"
-                                + " have its line ordered (OPERATING, add, remove and replace nodes). If it was a node of"
-                                + " its own, most of its voters are lost: put their folders back, or restore a backup",
+                                + " cluster, copy that file from any other node's directory, run ./chancery join --renew and"
+                                + " have its line approved (OPERATING, add, remove and replace nodes). If it was a standalone"
+                                + " node, most of its voters are lost: put their directories back, or restore a backup",
                         null);
             }
         } catch (IOException e) {
@@ -74,7 +74,7 @@ final class Seats {
         if (!file.origin().equals(config.origin())) {
             throw new LedgerException.Unavailable(
                     config.data() + " belongs to the cluster of the log " + file.origin() + ", not of "
-                            + config.origin() + ". Nothing was started; set chancery.origin, or name the right folder",
+                            + config.origin() + ". Nothing was started; set chancery.origin, or use the right directory",
                     null);
         }
         List<VoterSlot> here = file.places().stream()
@@ -84,9 +84,9 @@ final class Seats {
         if (here.isEmpty()) {
             requireNotRemoved(config.data(), file);
             throw new LedgerException.Unavailable(
-                    "None of the cluster's voters has its folder in " + config.data() + ", which holds "
+                    "None of the cluster's voters has its directory in " + config.data() + ", which holds "
                             + ClusterFile.in(config.data()).getFileName()
-                            + ". Nothing was started; name the folder that was made for this node",
+                            + ". Nothing was started; use the directory that was created for this node",
                     null);
         }
         return here;
@@ -97,9 +97,9 @@ final class Seats {
             if (Files.isDirectory(data.resolve(gone.id()))) {
                 throw new LedgerException.Unavailable(
                         data + " belongs to " + gone.id()
-                                + ", which was removed from its cluster: the others let it in no"
-                                + " more. Nothing was started; destroy the folder, it holds keys. To bring the machine"
-                                + " back, let it join anew with an empty folder",
+                                + ", which was removed from its cluster and can no longer"
+                                + " connect. Nothing was started; destroy the directory, which holds keys. To bring the machine"
+                                + " back, join it again with an empty directory",
                         null);
             }
         }

@@ -74,7 +74,7 @@ final class ShardLead implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
-                LOG.debug("The lead of a shard has not moved yet", e);
+                LOG.debug("Shard leadership has not moved yet", e);
             }
         }
     }
@@ -132,7 +132,7 @@ final class ShardLead implements AutoCloseable {
                     .lines()
                     .transfer(member.group(), RaftPeerId.valueOf(members.self()), RaftPeerId.valueOf(node), HAND_OVER);
         } catch (IOException e) {
-            LOG.info("{} did not take the lead of a shard: {}", node, e.toString());
+            LOG.info("Could not transfer shard leadership to {}: {}", node, e.toString());
         }
     }
 

@@ -93,7 +93,7 @@ final class SharedKeys {
         try {
             return missing().isEmpty() ? Optional.of(withFurther(shareLogKey())) : Optional.empty();
         } catch (LedgerException.Unavailable unreadable) {
-            LOG.warn("{} The other nodes are asked for the key", unreadable.getMessage());
+            LOG.warn("{} Requesting the key from the other nodes", unreadable.getMessage());
             return Optional.empty();
         }
     }
@@ -130,7 +130,7 @@ final class SharedKeys {
     private MemberKey memberKey(VoterSlot slot) {
         boolean lost = begun() && Files.notExists(slot.folder().memberKey());
         if (lost && cluster.isPresent()) {
-            throw stranger(slot, "is gone");
+            throw stranger(slot, "is missing");
         }
         MemberKey key = MemberKey.in(slot.folder().memberKey(), slot.id());
         if (cluster.filter(known -> !known.now().certificates().contains(key.certificate()))
@@ -139,7 +139,7 @@ final class SharedKeys {
         }
         if (lost) {
             LOG.warn(
-                    "{} had no key of its own any more and got a new one ({}). If somebody else may have the old one,"
+                    "{} had lost its member key and got a new one ({}). If the old one may be compromised,"
                             + " stop the node and run ./chancery rekey --lost {} (OPERATING, renew the group's key).",
                     slot.id(),
                     key.name(),
@@ -153,7 +153,7 @@ final class SharedKeys {
         return new LedgerException.Unavailable(
                 "The key by which the other nodes know " + slot.id() + " ("
                         + slot.folder().memberKey() + ") " + why
-                        + ": they would not let it in. Nothing was started; put the file and its password back from a"
+                        + ": they would reject it. Nothing was started; restore the file and its password from a"
                         + " backup of this node",
                 null);
     }
@@ -172,8 +172,8 @@ final class SharedKeys {
         if (!known.containsAll(lost) || lost.containsAll(known)) {
             throw new LedgerException.Unavailable(
                     "Of the voters " + new TreeSet<>(known)
-                            + " at least one has to keep its key, or nobody could open what"
-                            + " was sealed before; named as lost were " + new TreeSet<>(lost) + ". Nothing was changed",
+                            + " at least one has to keep its key, or existing data could not"
+                            + " be decrypted; reported as lost were " + new TreeSet<>(lost) + ". Nothing was changed",
                     null);
         }
         GroupKeys.share(
@@ -260,8 +260,8 @@ final class SharedKeys {
                 .findFirst();
         if (found.isEmpty() && begun()) {
             throw new LedgerException.Unavailable(
-                    "The log has entries, but its signing key is in no voter's folder (keys/" + file + " in " + data
-                            + "/voter-*). A new key would make it another log, whose receipts nobody has. Nothing was"
+                    "The log has entries, but its signing key is in no voter's directory (keys/" + file + " in " + data
+                            + "/voter-*). A new key would make it a different log, unrelated to existing receipts. Nothing was"
                             + " changed: put keys/" + file + " and its password back from a backup of any voter, then"
                             + " start again. If no copy is left: ./chancery keys lost (OPERATING, keys).",
                     null);

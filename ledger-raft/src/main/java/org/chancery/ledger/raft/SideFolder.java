@@ -84,7 +84,7 @@ record SideFolder(VoterFolder voter, String name) {
                         .orElseThrow(() -> new LedgerException.DamagedStore(
                                 shardMark().toString(),
                                 0,
-                                "it does not hold the number of an entry",
+                                "it does not hold an entry index",
                                 "Nothing was changed. Copy this file from another voter and start again")));
     }
 

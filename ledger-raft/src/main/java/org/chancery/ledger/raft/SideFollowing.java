@@ -79,9 +79,9 @@ final class SideFollowing implements AutoCloseable {
                 sides.founded();
                 sides.followKeys();
             } catch (LedgerException notNow) {
-                LOG.debug("Side ledgers are followed again in a moment", notNow);
+                LOG.debug("Side ledger tracking failed; retrying shortly", notNow);
             } catch (RuntimeException e) {
-                LOG.error("The main ledger's entries about others could not be followed; it is tried again", e);
+                LOG.error("Could not apply the main ledger's side ledger entries; retrying", e);
             }
         }
     }
@@ -172,7 +172,7 @@ final class SideFollowing implements AutoCloseable {
                 || founders.isEmpty()
                 || !founders.stream().allMatch(id -> id.matches(VOTER))
                 || Set.copyOf(founders).size() < founders.size()) {
-            LOG.error("Entry {} of the main ledger adds one that cannot be, and is not followed", leaf);
+            LOG.error("Ignoring entry {} of the main ledger: it adds an invalid side ledger", leaf);
             return;
         }
         boolean founds = leaf >= followed.orElseThrow().before() && founders.contains(id());
@@ -199,7 +199,7 @@ final class SideFollowing implements AutoCloseable {
             return true;
         } catch (IOException | RuntimeException e) {
             if (stuck.add(log)) {
-                LOG.warn("{} cannot begin the ledger {} yet; it is tried again, and the others go on", id(), log, e);
+                LOG.warn("{} cannot start the ledger {} yet; retrying, other ledgers are unaffected", id(), log, e);
             }
             return false;
         }
@@ -249,8 +249,8 @@ final class SideFollowing implements AutoCloseable {
             } catch (LedgerException.NoQuorum notNow) {
                 if (stuck.add(anchor.log())) {
                     LOG.warn(
-                            "What the main ledger tells of {} cannot be checked yet, and no more of it is told; the"
-                                    + " others go on: {}",
+                            "The anchor of {} cannot be verified yet, so anchoring it is paused;"
+                                    + " other ledgers are unaffected: {}",
                             anchor.log(),
                             notNow.getMessage());
                 }
@@ -282,9 +282,9 @@ final class SideFollowing implements AutoCloseable {
         }
         troubles.put(log, "entry " + placed.leaf() + " of the main ledger: " + wrong.get());
         LOG.error(
-                "FALSE ANCHOR: entry {} of the main ledger tells of the ledger {} what this member's copy does not: {}."
-                        + " Nothing was changed here. Find out which node wrote that entry, and whether it is in other"
-                        + " hands; if all other members' copies agree with the entry, this member's is the false one",
+                "FALSE ANCHOR: entry {} of the main ledger does not match this member's copy of the ledger {}: {}."
+                        + " Nothing was changed here. Find out which node wrote that entry, and whether it is"
+                        + " compromised; if all other members' copies match the entry, this member's copy is wrong",
                 placed.leaf(),
                 log,
                 wrong.get());
@@ -310,7 +310,7 @@ final class SideFollowing implements AutoCloseable {
         try {
             turn();
         } catch (LedgerException notNow) {
-            LOG.debug("What is to be anchored is not known yet", notNow);
+            LOG.debug("Cannot determine the pending anchors yet", notNow);
             return List.of();
         }
         if (closed) {

@@ -46,8 +46,8 @@ final class SideLedger extends VoterLedger {
     private void requireRoom() {
         if (disk().isLow()) {
             throw new LedgerException.Unavailable(
-                    "The ledger " + name + " takes nothing more until the disk has room: " + disk().words()
-                            + ". Nothing was changed; append it again then",
+                    "The ledger " + name + " accepts no entries until the disk has space: " + disk().words()
+                            + ". Nothing was changed; retry later",
                     null);
         }
     }

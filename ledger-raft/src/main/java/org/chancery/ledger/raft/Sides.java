@@ -108,7 +108,7 @@ final class Sides implements AutoCloseable {
                     store,
                     NodeWatch.NONE,
                     slot.delivery(folder.name()),
-                    question -> CompletableFuture.failedFuture(new IOException("the main ledger's members are asked")),
+                    question -> CompletableFuture.failedFuture(new IOException("peer requests must go to the main ledger's group")),
                     signer::advanced,
                     peers.apply(group),
                     slot::refused);
@@ -151,7 +151,7 @@ final class Sides implements AutoCloseable {
             for (Path group : lost) {
                 Path aside = folder.removedGroups().resolve(group.getFileName());
                 LOG.warn(
-                        "The ledger of the Raft group in {} is gone from this voter; what is left goes to {}",
+                        "The ledger of the Raft group in {} is missing on this voter; moving the group's files to {}",
                         group,
                         aside);
                 Files.createDirectories(aside.getParent());
@@ -251,7 +251,7 @@ final class Sides implements AutoCloseable {
         voter.join(opened.get(name).part());
         joined(voter, opened.get(name));
         LOG.info(
-                "{} keeps the ledger {} from now on",
+                "{} now replicates the ledger {}",
                 slot.id(),
                 membership.get().sideOrigin(name));
     }

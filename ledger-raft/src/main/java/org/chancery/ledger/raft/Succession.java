@@ -73,7 +73,7 @@ final class Succession implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (IOException | RuntimeException e) {
-                LOG.debug("Who leads is left to the time-outs", e);
+                LOG.debug("Fast failover failed; relying on election timeouts", e);
             }
         }
     }
@@ -153,7 +153,7 @@ final class Succession implements AutoCloseable {
         if (last.getTerm() != group.getInfo().getCurrentTerm()) {
             return;
         }
-        LOG.info("{} is gone; {} stands for election", leader, group.getMemberId());
+        LOG.info("{} is down; {} is starting an election", leader, group.getMemberId());
         group.getRaftServer()
                 .startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                         .setServerRequest(RaftRpcRequestProto.newBuilder()

@@ -86,7 +86,7 @@ final class VoterSides implements SideLedgers {
         long ready =
                 voters.stream().filter(voter -> canBegin(voter, TOPIC, SHORTLY)).count();
         if (ready <= voters.size() / 2) {
-            throw new LedgerException.NoQuorum(ready + " of " + voters.size() + " nodes can begin another ledger now");
+            throw new LedgerException.NoQuorum(ready + " of " + voters.size() + " nodes can create another ledger now");
         }
         return Map.of("name", name, "voters", voters);
     }
@@ -98,7 +98,7 @@ final class VoterSides implements SideLedgers {
                 .filter(voter -> !canBegin(voter, SHARDS, PATIENCE))
                 .toList();
         if (!lacking.isEmpty()) {
-            throw new LedgerException.NoQuorum("a shard is added while all nodes run, and these are away or of an older"
+            throw new LedgerException.NoQuorum("adding a shard requires all nodes, and these are unreachable or run an older"
                     + " version: " + String.join(", ", lacking));
         }
         return Map.of("name", name, "voters", voters, SHARD, true);
@@ -107,7 +107,7 @@ final class VoterSides implements SideLedgers {
     private List<String> founders(String name) {
         Membership members = slot.required().voter().membership();
         if (!name.matches(NAME) || members.sideOrigin(name).equals(members.origin())) {
-            throw new IllegalArgumentException("no ledger can be called '" + name + "': " + NAME);
+            throw new IllegalArgumentException("invalid ledger name '" + name + "': " + NAME);
         }
         return members.peers().stream().map(peer -> peer.getId().toString()).toList();
     }

@@ -79,7 +79,7 @@ final class VoterSlot {
                 .sides()
                 .member(side)
                 .orElseThrow(() -> new LedgerException.Unavailable(
-                        id + " does not keep the ledger " + side + " yet; try again in a moment", null));
+                        id + " does not have the ledger " + side + " yet; try again in a moment", null));
     }
 
     /**
@@ -92,7 +92,7 @@ final class VoterSlot {
             running.flatMap(voter -> side.isEmpty() ? Optional.of(voter.main()) : side.flatMap(voter.sides()::member))
                     .ifPresent(member -> lastHeads.put(side, member.store().head()));
         } catch (LedgerException storeFailed) {
-            LOG.debug("{} cannot tell its head", id, storeFailed);
+            LOG.debug("{} cannot read its tree head", id, storeFailed);
         }
         return lastHeads.getOrDefault(side, EMPTY);
     }

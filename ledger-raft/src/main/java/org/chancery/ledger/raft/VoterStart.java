@@ -84,7 +84,7 @@ record VoterStart(VoterSlot slot, Supplier<Membership> members, RaftSettings set
                         List<Voter.Part> parts = new ArrayList<>();
                         parts.add(new Voter.Part("ledger", membership.group(ledger.group(), newcomer), machine));
                         parts.add(new Voter.Part(
-                                "keys of persons", membership.group(keysOfPersons.group(), newToPersons), persons[0]));
+                                "keys of data subjects", membership.group(keysOfPersons.group(), newToPersons), persons[0]));
                         parts.addAll(sides.reopen(peers, begun));
                         return parts;
                     });

@@ -173,7 +173,7 @@ public record CaseCertificateNote(
 
     private static CaseCertificateNote of(Instant at, Map<String, Object> json, SignedNote note) {
         if (!"case-certificate".equals(json.get("type")) || number(json, "v") != 1) {
-            throw new IllegalArgumentException("another format");
+            throw new IllegalArgumentException("unsupported format");
         }
         Hash root = Canonical.hash(text(json, "root")).orElseThrow();
         List<Place> findings = new ArrayList<>();

@@ -17,7 +17,7 @@ abstract sealed class NoteKey permits VerifierKey, WitnessKey {
     /** @throws IllegalArgumentException if the name is not allowed, or the bytes are no key of the algorithm */
     NoteKey(String name, SignatureAlgorithm algorithm, byte[] publicKey) {
         if (!SignedNote.isKeyName(name) || !algorithm.isKey(publicKey)) {
-            throw new IllegalArgumentException("not a name and a key of " + algorithm.label() + ": " + name);
+            throw new IllegalArgumentException("invalid name or key for " + algorithm.label() + ": " + name);
         }
         this.name = name;
         this.publicKey = publicKey.clone();

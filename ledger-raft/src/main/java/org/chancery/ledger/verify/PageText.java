@@ -158,13 +158,13 @@ public record PageText(
      */
     public String render() {
         if (zone.isEmpty() && !history.receipts().isEmpty()) {
-            throw new IllegalArgumentException("a page that tells of keys names its zone");
+            throw new IllegalArgumentException("a page with a key history needs a time zone");
         }
         if (!zone.stream().allMatch(name -> ZONE.matcher(name).matches())) {
             throw new IllegalArgumentException("not a time zone for a page: " + zone);
         }
         if (!ADDRESS.matcher(address).matches()) {
-            throw new IllegalArgumentException("not an address for a page: " + address);
+            throw new IllegalArgumentException("invalid URL for a page: " + address);
         }
         String block = Base64.getEncoder().encodeToString(json().getBytes(StandardCharsets.UTF_8));
         String shell = resource("page.html");

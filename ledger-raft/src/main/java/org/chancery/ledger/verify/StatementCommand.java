@@ -111,7 +111,7 @@ final class StatementCommand {
                 words.say("unknown", name) + "\n" + words.say("statement.unknown");
             case Outcome.Malformed(boolean list, int line, Flaw why) ->
                 words.say(list ? "statement.no-list" : "statement.malformed", line, words.say("flaw." + why));
-            case Outcome.Genuine genuine -> throw new IllegalStateException("it is no refusal");
+            case Outcome.Genuine genuine -> throw new IllegalStateException("not a rejection");
         };
     }
 
@@ -157,7 +157,7 @@ final class StatementCommand {
             case Judgement.Deviation deviation -> deviation.leaf();
             case Judgement.NotJudged notJudged -> notJudged.leaf();
             case Judgement.Recorded recorded -> recorded.leaf();
-            case Judgement.Lawful() -> throw new IllegalStateException("what is lawful is not listed");
+            case Judgement.Lawful() -> throw new IllegalStateException("conformant entries are not listed");
         };
     }
 

@@ -98,7 +98,7 @@ public final class VerifyCommand {
         try {
             told(file, verifier, trust, request);
         } catch (MalformedTextException e) {
-            throw new IllegalStateException("a valid receipt parses", e);
+            throw new IllegalStateException("cannot parse a verified receipt", e);
         }
         return file.holds() ? VALID : NOT_VALID;
     }

@@ -54,9 +54,9 @@ final class Certificates {
                 listener.accept(signed(due.getFirst()));
                 due.removeFirst();
             } catch (IOException e) {
-                throw new LedgerException.Unavailable("The certificate of a case cannot be kept in " + files, e);
+                throw new LedgerException.Unavailable("Cannot store a case certificate in " + files, e);
             } catch (MalformedTextException e) {
-                LOG.error("What the judge says of a case cannot be certified; the case stays unsealed", e);
+                LOG.error("The checker's statement about a case is malformed; the case stays uncertified", e);
                 due.removeFirst(); // a lie that is told in a way of its own must not silence the witness
             }
         }

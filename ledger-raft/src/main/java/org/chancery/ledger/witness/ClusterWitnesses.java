@@ -87,7 +87,7 @@ public final class ClusterWitnesses {
                 }
             }
         } catch (IOException | MalformedTextException e) {
-            LOG.debug("That {} cannot be read is reported with the witnesses of others", policy, e);
+            LOG.debug("Cannot read {}; this is reported when the external witnesses are loaded", policy, e);
         }
         return links;
     }

@@ -27,7 +27,7 @@ final class Comparisons {
     /** These are to be compared with; none of them has been yet. */
     synchronized void expect(List<URI> named, Instant at) {
         for (URI peer : named) {
-            note(new PeerComparison.Found.Unreadable(peer, "not asked yet"), at);
+            note(new PeerComparison.Found.Unreadable(peer, "not queried yet"), at);
         }
     }
 

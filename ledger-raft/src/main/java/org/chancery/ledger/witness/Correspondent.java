@@ -50,15 +50,15 @@ final class Correspondent {
                         from = size;
                     }
                     case Answer.Refused(Answer.Reason reason) -> {
-                        return failed("It refuses: " + reason.text());
+                        return failed("It rejected the request: " + reason.text());
                     }
                 }
             }
-            return failed("It moved on while it was asked; the next checkpoint is tried");
+            return failed("It advanced during the request; retrying with the next checkpoint");
         } catch (LedgerException | MalformedTextException e) {
             return failed(e.getMessage());
         } catch (RuntimeException e) {
-            return failed("It cannot be asked: " + e);
+            return failed("The request failed: " + e);
         }
     }
 
@@ -70,14 +70,14 @@ final class Correspondent {
             trouble = Optional.empty();
             return Optional.of(line);
         }
-        return failed("Its answer does not verify with the key that is configured for it");
+        return failed("Its response does not verify with its configured key");
     }
 
     /** It cosigned more than is wanted now: the checkpoint is an older one, or this log forgot what it had. */
     private Optional<SignedNote.Signature> ahead(long cosigned, long held) {
         if (cosigned > held) {
             return failed("It has cosigned " + cosigned + " entries, more than the " + held
-                    + " that this log has. If this log was put back from a backup, entries are lost");
+                    + " that this log has. If this log was restored from a backup, entries are lost");
         }
         trouble = Optional.empty();
         return Optional.empty();
@@ -87,8 +87,8 @@ final class Correspondent {
     private Optional<SignedNote.Signature> contradicted(long size, Head wanted) {
         return failed(
                 size == wanted.size()
-                        ? "It has cosigned another root for " + size + " entries of this log: two histories are shown"
-                        : "It says that it has cosigned " + size + " entries, and does not go on from there");
+                        ? "It has cosigned another root for " + size + " entries of this log: there are two histories"
+                        : "It says that it has cosigned " + size + " entries, but rejects a request that starts there");
     }
 
     private Optional<SignedNote.Signature> failed(String why) {

@@ -153,7 +153,7 @@ public final class Cosigning implements Witnesses, AutoCloseable {
         try {
             return CheckpointNote.parse(checkpoint.note());
         } catch (MalformedTextException e) {
-            throw new IllegalStateException("a checkpoint of ours parses", e);
+            throw new IllegalStateException("cannot parse a checkpoint issued by this log", e);
         }
     }
 
@@ -257,7 +257,7 @@ public final class Cosigning implements Witnesses, AutoCloseable {
         } catch (CancellationException late) {
             return Optional.empty();
         } catch (ExecutionException e) {
-            LOG.error("A witness could not be asked", e.getCause());
+            LOG.error("A cosignature request failed", e.getCause());
             return Optional.empty();
         }
     }
@@ -282,7 +282,7 @@ public final class Cosigning implements Witnesses, AutoCloseable {
     @Override
     public synchronized void judge(Supplier<Judge> judges) {
         if (judging.isPresent()) {
-            throw new IllegalStateException("the witnesses have judges already");
+            throw new IllegalStateException("conformance checking has already started");
         }
         List<Jury> juries = correspondents.stream()
                 .flatMap(one -> one.link().local().stream())

@@ -76,7 +76,7 @@ final class Following implements AutoCloseable {
     }
 
     private LogFollower.Look misplaced(String shown) {
-        return new LogFollower.Look.Unreadable(address + " shows another log, " + shown);
+        return new LogFollower.Look.Unreadable(address + " serves another log, " + shown);
     }
 
     /** Holds what its peers have cosigned against what this witness has, as far as the log was seen. */

@@ -79,7 +79,7 @@ final class JudgeFolder {
 
     /** Says that what was kept is not used. */
     void refuse(String why) {
-        LOG.warn("The judge's memory in {} is not used, all entries are read anew: {}", folder, why);
+        LOG.warn("Ignoring the checker state in {} and replaying all entries: {}", folder, why);
     }
 
     private Kept parse(byte[] file, String rules) throws IOException, MalformedTextException {
@@ -94,13 +94,13 @@ final class JudgeFolder {
         }
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(file, 0, signed));
         if (!new String(in.readNBytes(FIRST_LINE.length()), StandardCharsets.US_ASCII).equals(FIRST_LINE)) {
-            throw new IOException("it is something else");
+            throw new IOException("it is not a checker snapshot");
         }
         if (!in.readUTF().equals(origin)) {
             throw new IOException("it is about another log");
         }
         if (!in.readUTF().equals(rules)) {
-            throw new IOException("it was judged by another version of the judge");
+            throw new IOException("it was written by another version of the checker");
         }
         long size = in.readLong();
         List<Hash> nodes = new ArrayList<>();
@@ -135,7 +135,7 @@ final class JudgeFolder {
             out.write(kept.records().digest().bytes());
             out.write(key.sign(bytes.toByteArray()));
         } catch (IOException e) {
-            throw new UncheckedIOException("memory can be written to", e);
+            throw new UncheckedIOException("unexpected failure writing to memory", e);
         }
         return bytes.toByteArray();
     }
@@ -158,7 +158,7 @@ final class JudgeFolder {
         try {
             Files.deleteIfExists(folder.resolve(MEMORY));
         } catch (IOException e) {
-            LOG.warn("The judge's memory in {} cannot be deleted: {}", folder, e.toString());
+            LOG.warn("Cannot delete the checker state in {}: {}", folder, e.toString());
         }
     }
 

@@ -108,7 +108,7 @@ final class Judging implements AutoCloseable {
         return busy.filter(work -> work.left().contains(jury))
                 .filter(work -> System.nanoTime() - work.since() > patience.toNanos())
                 .map(work -> new JudgeSilence(
-                        "it reads what is new for more than " + patience.toSeconds() + " seconds already", false));
+                        "it has been checking new entries for more than " + patience.toSeconds() + " seconds", false));
     }
 
     private void run() {
@@ -124,12 +124,12 @@ final class Judging implements AutoCloseable {
                 TimeUnit.MILLISECONDS.sleep(PACE_MILLIS);
             }
         } catch (InterruptedException e) {
-            LOG.debug("Judging ends");
+            LOG.debug("Conformance checking stopped");
         } catch (Error e) {
             String why = e.getClass().getSimpleName();
             juries.forEach(jury -> silences.put(jury, new JudgeSilence(why, true)));
             judged();
-            LOG.error("No witness of this process judges any more until the node is started again", e);
+            LOG.error("Conformance checking has stopped for all local witnesses until the node is restarted", e);
             throw e;
         }
     }
@@ -170,7 +170,7 @@ final class Judging implements AutoCloseable {
             return; // it is in the log already
         }
         LOG.error(
-                "{} makes no statement about the first {} entries; it tries again by itself",
+                "{} could not issue a statement for the first {} entries; it retries unless the store is damaged",
                 jury.verifierKey().name(),
                 work.cosigned().size(),
                 failure);

@@ -183,7 +183,7 @@ public final class Jury implements AutoCloseable {
             asking.run();
         } catch (JudgeMemory.Contradicted e) {
             distrust(e);
-            throw forget("What the judge of " + origin + " had put by, and what the log shows, do not agree: "
+            throw forget("The saved checker state of " + origin + " does not match the log: "
                     + e.getMessage());
         }
     }
@@ -218,7 +218,7 @@ public final class Jury implements AutoCloseable {
         try {
             present.keep();
         } catch (IOException | LedgerException e) {
-            LOG.warn("The state of the judge of {} is not kept; after a start it reads again what is new", witness, e);
+            LOG.warn("Could not save the checker state of {}; recent entries will be checked again after a restart", witness, e);
         }
     }
 
@@ -255,7 +255,7 @@ public final class Jury implements AutoCloseable {
             keepLast = false;
         } catch (IOException e) {
             LOG.warn(
-                    "The last statement of {} is not kept; after a start there is none until its judge is done",
+                    "Could not save the last statement of {}; after a restart it is missing until checking completes",
                     witness,
                     e);
         }
@@ -282,7 +282,7 @@ public final class Jury implements AutoCloseable {
 
     private LedgerException waiting() {
         return new LedgerException.Unavailable(
-                forgotten + ". That was forgotten, and all entries are read anew after "
+                forgotten + ". The results were discarded, and the entries will be read again after "
                         + anew.truncatedTo(ChronoUnit.SECONDS),
                 null);
     }

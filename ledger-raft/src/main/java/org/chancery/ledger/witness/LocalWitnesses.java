@@ -97,17 +97,17 @@ public final class LocalWitnesses {
 
     private static String whatToMend(MalformedTextException e) {
         return e.flaw() == Flaw.BAD_POLICY_ADDRESS
-                ? "line " + e.line() + ": the address of a witness begins with http:// or https:// and names a host,"
+                ? "line " + e.line() + ": a witness URL must start with http:// or https:// and name a host,"
                         + " as in https://audit.example/witness"
                 : e.getMessage();
     }
 
     private static WitnessStatus unread(Path policy, String why) {
-        LOG.error("{} cannot be read, so the witnesses of others are not asked: {}", policy, why);
+        LOG.error("{} cannot be read, so external witnesses are not contacted: {}", policy, why);
         return absent(
                 POLICY,
-                "The file cannot be read, so the witnesses of others are not asked: " + why
-                        + ". Mend it and start again");
+                "The file cannot be read, so external witnesses are not contacted: " + why
+                        + ". Fix it and restart");
     }
 
     static WitnessStatus absent(String name, LedgerException why) {

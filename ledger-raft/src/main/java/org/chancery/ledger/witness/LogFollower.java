@@ -70,7 +70,7 @@ final class LogFollower {
         } catch (IOException e) {
             return new Look.Unreadable(e.toString());
         } catch (MalformedTextException e) {
-            return new Look.Unreadable("its checkpoint is none: " + e.getMessage());
+            return new Look.Unreadable("its checkpoint is malformed: " + e.getMessage());
         } catch (LedgerException.Unavailable e) {
             return new Look.Unable(e.getMessage());
         }

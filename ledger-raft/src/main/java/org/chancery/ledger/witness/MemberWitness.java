@@ -61,7 +61,7 @@ record MemberWitness(Members members, String member, WitnessKey key) implements 
             case "409" ->
                 new Answer.Conflict(Canonical.number(body)
                         .orElseThrow(
-                                () -> new LedgerException.Unavailable(member + " answers 409 without a size", null)));
+                                () -> new LedgerException.Unavailable(member + " returned 409 without a size", null)));
             default ->
                 throw new LedgerException.Unavailable(
                         "The witness of " + member + " did not cosign: " + status + " " + body, null);
@@ -76,7 +76,7 @@ record MemberWitness(Members members, String member, WitnessKey key) implements 
             return Optional.empty();
         }
         if (!status.equals(HERE) || answer.length > maxBytes + HERE.length()) {
-            throw new Web.BadAnswer("the witness of " + member + " answers with what cannot be used");
+            throw new Web.BadAnswer("the witness of " + member + " sent an invalid response");
         }
         return Optional.of(Arrays.copyOfRange(answer, HERE.length(), answer.length));
     }

@@ -184,7 +184,7 @@ final class OtherCertificates {
                 ask(one, known, keys, said, shown);
             } catch (IOException e) {
                 putOff(one);
-                throw new Trouble("it cannot be asked for certificates of cases: " + e.getMessage());
+                throw new Trouble("its case certificates cannot be fetched: " + e.getMessage());
             }
         }
     }
@@ -239,7 +239,7 @@ final class OtherCertificates {
             settle(one, Optional.empty(), Optional.of(e.getMessage()));
         } catch (RuntimeException e) { // one case must not stand in the way of all others
             LOG.error("{} on case {} could not be checked", witness.key().name(), one.caseName, e);
-            settle(one, Optional.empty(), Optional.of("what it answers could not be checked: " + e.getMessage()));
+            settle(one, Optional.empty(), Optional.of("its response could not be checked: " + e.getMessage()));
         }
     }
 
@@ -248,7 +248,7 @@ final class OtherCertificates {
         try {
             files.keep(certificate);
         } catch (IOException e) {
-            throw new Trouble("its certificate cannot be kept here, in " + files + ": " + e.getMessage());
+            throw new Trouble("its certificate cannot be stored locally in " + files + ": " + e.getMessage());
         }
     }
 
@@ -260,7 +260,7 @@ final class OtherCertificates {
         try {
             refused.keep(certificate);
         } catch (IOException e) {
-            LOG.error("What {} signed of case {} cannot be kept", witness.key().name(), certificate.caseName(), e);
+            LOG.error("Cannot store the certificate of {} for case {}", witness.key().name(), certificate.caseName(), e);
             files.forget(certificate.caseName());
         }
     }

@@ -95,7 +95,7 @@ final class OtherJudges implements AutoCloseable {
         String name = witness.key().name();
         try {
             if (!trusted(name).isEmpty()) {
-                silent(name, "it has not answered yet");
+                silent(name, "it has not responded yet");
             }
         } catch (Trouble e) {
             silent(name, e.getMessage());
@@ -167,10 +167,10 @@ final class OtherJudges implements AutoCloseable {
                 ask(witness);
             }
         } catch (InterruptedException e) {
-            LOG.debug("{} is asked no more", name);
+            LOG.debug("Stopped polling {}", name);
         } catch (Error e) {
             silences.put(name, new JudgeSilence(e.getClass().getSimpleName(), true));
-            LOG.error("{} is not asked any more until the node is started again", name, e);
+            LOG.error("Stopped polling {} until the node is restarted", name, e);
             throw e;
         }
     }
@@ -195,7 +195,7 @@ final class OtherJudges implements AutoCloseable {
                 requireProgress(name, known, newest.get(name));
             } else if (statements.anyBy(witness)) {
                 throw new Trouble(
-                        "add the key of its judge to " + keys.getFileName() + ", as it shows it at /lawfulness.vkey");
+                        "add its conformance key to " + keys.getFileName() + ", as served at /lawfulness.vkey");
             }
             silences.remove(name);
         } catch (Trouble e) {
@@ -203,7 +203,7 @@ final class OtherJudges implements AutoCloseable {
         } catch (LedgerException e) {
             silent(name, "this log cannot be read: " + e.getMessage());
         } catch (RuntimeException e) {
-            LOG.error("What {} states could not be asked for", name, e);
+            LOG.error("Could not poll the statements of {}", name, e);
             silent(name, e.getClass().getSimpleName());
         }
     }
@@ -236,7 +236,7 @@ final class OtherJudges implements AutoCloseable {
         if (!waits) {
             behind.remove(name);
         } else if (rounds > PATIENCE) {
-            throw new Trouble("it has stated nothing since " + now.at() + ", of more than the first "
+            throw new Trouble("it has issued no statement since " + now.at() + " beyond the first "
                     + now.head().size() + " entries");
         }
     }

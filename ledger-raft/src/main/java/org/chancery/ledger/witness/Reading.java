@@ -55,7 +55,7 @@ final class Reading implements Closeable {
         try {
             return Optional.of(new WitnessMemory(folder, folder.fresh()));
         } catch (IOException e) {
-            LOG.warn("What the judge knows is kept in memory alone; all entries are read again after a start", e);
+            LOG.warn("The checker state is held in memory only; all entries will be replayed after a restart", e);
             return Optional.empty();
         }
     }
@@ -74,7 +74,7 @@ final class Reading implements Closeable {
         }
         Head before = kept.get().seen().head();
         if (!isBegin(before, cosigned, log)) {
-            folder.refuse("the log's first " + before.size() + " entries are not those that were judged");
+            folder.refuse("the log's first " + before.size() + " entries are not those that were checked");
             return Optional.empty();
         }
         Optional<RecordFile> records = Optional.empty();
@@ -84,7 +84,7 @@ final class Reading implements Closeable {
             memory.reading(log);
             Reading reading = new Reading(judge, kept.get().seen(), kept.get().findings(), folder, Optional.of(memory));
             judge.goOn(kept.get().rest());
-            LOG.info("{} of {} entries are judged already", before.size(), cosigned.size());
+            LOG.info("{} of {} entries are already checked", before.size(), cosigned.size());
             return Optional.of(reading);
         } catch (IOException | RuntimeException e) {
             folder.refuse(e.getMessage());
@@ -170,7 +170,7 @@ final class Reading implements Closeable {
         try {
             file.close();
         } catch (IOException e) {
-            LOG.warn("A file of a judge cannot be let go: {}", e.toString());
+            LOG.warn("Cannot close a checker state file: {}", e.toString());
         }
     }
 }

@@ -90,7 +90,7 @@ final class RecordFile implements Closeable {
 
     private void read(Extent extent) throws IOException {
         if (Files.size(file) < extent.length()) {
-            throw new IOException(file + " is cut short");
+            throw new IOException(file + " is truncated");
         }
         try (DataInputStream data = new DataInputStream(
                 new DigestInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER), digest))) {
@@ -104,7 +104,7 @@ final class RecordFile implements Closeable {
             }
         }
         if (!extent().digest().equals(extent.digest())) {
-            throw new IOException(file + " is not what was kept");
+            throw new IOException(file + " does not match its snapshot");
         }
     }
 
@@ -127,7 +127,7 @@ final class RecordFile implements Closeable {
             in.seek(place.place() + HEAD);
             in.readFully(held);
         } catch (IOException e) {
-            throw new LedgerException.Unavailable("What a judge put by in " + file + " cannot be read", e);
+            throw new LedgerException.Unavailable("The checker state in " + file + " cannot be read", e);
         }
         if (NameIndex.check(held) != place.check()) {
             throw new JudgeMemory.Contradicted(file + " was altered at byte " + place.place());
@@ -142,7 +142,7 @@ final class RecordFile implements Closeable {
 
     private void put(byte[] key, byte[] held) {
         if (broken || held.length > NameIndex.MAX_LENGTH || length > NameIndex.MAX_PLACE) {
-            throw new LedgerException.Unavailable("Nothing more can be put by in " + file, null);
+            throw new LedgerException.Unavailable("No more checker state can be stored in " + file, null);
         }
         byte[] record = ByteBuffer.allocate(HEAD + held.length)
                 .putInt(held.length)
@@ -153,7 +153,7 @@ final class RecordFile implements Closeable {
             out.write(record);
         } catch (IOException e) {
             takeBack();
-            throw new LedgerException.Unavailable("What a judge knows cannot be put by in " + file, e);
+            throw new LedgerException.Unavailable("Cannot store checker state in " + file, e);
         }
         digest.update(record);
         note(key, held);
@@ -167,7 +167,7 @@ final class RecordFile implements Closeable {
             out = disk.extend(file);
         } catch (IOException e) {
             broken = true;
-            LOG.warn("Nothing more is put by in {}; the judge keeps it in memory: {}", file, e.toString());
+            LOG.warn("No longer writing to {}; the checker keeps its state in memory: {}", file, e.toString());
         }
     }
 

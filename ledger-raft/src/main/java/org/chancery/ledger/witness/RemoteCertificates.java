@@ -60,10 +60,10 @@ final class RemoteCertificates {
         CaseCertificateNote certificate = parse(answer.get());
         requireSignedBy(keys, certificate);
         if (!certificate.origin().equals(origin) || !certificate.caseName().equals(caseName)) {
-            throw new Trouble("it answers with a certificate of another case");
+            throw new Trouble("it returned a certificate of another case");
         }
         if (known.filter(before -> certificate.at().isBefore(before.at())).isPresent()) {
-            throw new Trouble("it shows an older certificate of the case than before");
+            throw new Trouble("it returned an older certificate of the case than before");
         }
         try {
             requireCounts(certificate, last, own, said, shown);
@@ -85,7 +85,7 @@ final class RemoteCertificates {
             throw new Trouble("it leaves out the case's last entry, " + (last + 1));
         }
         if (certificate.contradictsItself()) {
-            throw new Trouble("it certifies that the case may be sealed; its own findings do not let it");
+            throw new Trouble("its verdict allows certification, but its own findings do not");
         }
         requireStated(certificate, said, shown.log());
     }
@@ -95,7 +95,7 @@ final class RemoteCertificates {
         try {
             return witness.read(path, MAX_BYTES);
         } catch (Web.BadAnswer e) {
-            throw new Trouble("its certificate cannot be had: " + e.getMessage());
+            throw new Trouble("its certificate cannot be fetched: " + e.getMessage());
         }
     }
 
@@ -108,7 +108,7 @@ final class RemoteCertificates {
         } catch (MalformedTextException e) {
             // as one that is written otherwise than it was signed
         }
-        throw new Trouble("it answers with no certificate");
+        throw new Trouble("its response is not a certificate");
     }
 
     private static void requireSignedBy(List<VerifierKey> keys, CaseCertificateNote certificate) throws Trouble {
@@ -117,7 +117,7 @@ final class RemoteCertificates {
                     .anyMatch(line -> keys.stream().anyMatch(key -> key.made(line)));
             throw new Trouble(
                     claimed
-                            ? "its certificate's signature is not its own"
+                            ? "its certificate's signature is invalid"
                             : "its certificate is signed by "
                                     + certificate.note().signatures().getFirst().name()
                                     + ", not by the key that is trusted for it");
@@ -157,11 +157,11 @@ final class RemoteCertificates {
                     && one.leaf() <= certificate.last()
                     && certified.merge(one.leaf(), -1L, Long::sum) < 0;
             if (leftOut) {
-                throw new Trouble("it certifies that the case may be sealed; its own statement lists a deviation that"
+                throw new Trouble("its verdict allows certification, but its own statement lists a deviation that"
                         + " the certificate leaves out");
             }
             if (found instanceof Judgement.NotJudged one && isOf(certificate, one.leaf(), log)) {
-                throw new Trouble("it certifies that the case may be sealed; by its own statement it could not judge"
+                throw new Trouble("its verdict allows certification, but by its own statement it could not check"
                         + " entry " + (one.leaf() + 1));
             }
         }

@@ -49,7 +49,7 @@ final class RemoteLog {
     private byte[] get(String path, int maxBytes) throws IOException {
         Web.Reply reply = web.get(URI.create(prefix + path), maxBytes);
         if (reply.status() != OK) {
-            throw new IOException(prefix + path + " answers " + reply.status());
+            throw new IOException(prefix + path + " returned " + reply.status());
         }
         return reply.body();
     }
@@ -127,7 +127,7 @@ final class RemoteLog {
                         return partial.body();
                     }
                     if (partial.status() != NOT_FOUND) {
-                        throw new IOException(prefix + full + ".p/" + width + " answers " + partial.status());
+                        throw new IOException(prefix + full + ".p/" + width + " returned " + partial.status());
                     }
                 }
                 return get(full, maxBytes);

@@ -61,16 +61,16 @@ final class RemoteModels implements Judges.Models {
         try {
             reply = web.get(URI.create(prefix + "/models/" + sha256), MAX_BYTES);
         } catch (ConnectException | HttpTimeoutException e) {
-            unreachable = Optional.of(new Failure(clock.instant(), prefix + " does not answer"));
+            unreachable = Optional.of(new Failure(clock.instant(), prefix + " does not respond"));
             return failed(sha256, unreachable.get().why());
         } catch (IOException e) {
             return failed(sha256, String.valueOf(e.getMessage()));
         }
         if (reply.status() != OK) {
-            return failed(sha256, prefix + " answers " + reply.status());
+            return failed(sha256, prefix + " returned " + reply.status());
         }
         if (!hash(reply.body()).equals(sha256)) {
-            return failed(sha256, prefix + " answers with a text of another hash");
+            return failed(sha256, prefix + " returned a file with a different hash");
         }
         missing.remove(sha256);
         return Optional.of(reply.body());

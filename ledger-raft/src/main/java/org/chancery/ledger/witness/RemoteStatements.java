@@ -35,19 +35,19 @@ final class RemoteStatements {
             throws Trouble {
         String path = PublishedFiles.about(origin, "/lawfulness");
         byte[] statement = get(witness, path, StatementVerifier.MAX_BYTES)
-                .orElseThrow(() -> new Trouble("it has stated nothing of this log yet"));
+                .orElseThrow(() -> new Trouble("it has issued no statement for this log yet"));
         if (known.filter(said -> said.note().equals(new String(statement, StandardCharsets.UTF_8)))
                 .isPresent()) {
             return Optional.empty();
         }
         LawfulnessNote note = genuine(keys, statement, Optional.empty()).note();
         if (!note.origin().equals(origin)) {
-            throw new Trouble("it answers with a statement about another log, " + note.origin());
+            throw new Trouble("it returned a statement about another log, " + note.origin());
         }
         shown.requireHistory(note.head());
         if (known.filter(said -> isOlder(note, said)).isPresent()) {
             throw new Trouble(
-                    "it shows an older statement than before, of " + note.head().size() + " entries");
+                    "it returned an older statement than before, of " + note.head().size() + " entries");
         }
         byte[] list = get(witness, path + "/" + note.findings().hex(), MAX_FINDINGS)
                 .orElseThrow(() -> new Trouble("it does not serve the list of its statement"));
@@ -79,10 +79,10 @@ final class RemoteStatements {
             case Outcome.Genuine genuine -> genuine;
             case Outcome.UnknownSigner(String name) ->
                 throw new Trouble("its statement is signed by " + name + ", not by the key that is trusted for it");
-            case Outcome.Altered altered -> throw new Trouble("its statement's signature is not its own");
+            case Outcome.Altered altered -> throw new Trouble("its statement's signature is invalid");
             case Outcome.OtherList other ->
                 throw new Trouble("its list is not the one that its statement was signed with");
-            case Outcome.Malformed malformed -> throw new Trouble("it answers with no statement");
+            case Outcome.Malformed malformed -> throw new Trouble("its response is not a statement");
         };
     }
 
@@ -90,9 +90,9 @@ final class RemoteStatements {
         try {
             return witness.read(path, maxBytes);
         } catch (Web.BadAnswer e) {
-            throw new Trouble("what it states cannot be had: " + e.getMessage());
+            throw new Trouble("its statement cannot be fetched: " + e.getMessage());
         } catch (IOException e) {
-            throw new Trouble.Unreachable("it cannot be asked: " + e.getMessage());
+            throw new Trouble.Unreachable("it is unreachable: " + e.getMessage());
         }
     }
 }

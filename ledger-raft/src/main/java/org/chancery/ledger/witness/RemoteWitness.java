@@ -30,8 +30,8 @@ record RemoteWitness(Web web, URI prefix, WitnessKey key) implements OtherWitnes
                 case OK -> new Answer.Cosigned(line(request, key, body));
                 case CONFLICT ->
                     new Answer.Conflict(Canonical.number(body.strip())
-                            .orElseThrow(() -> new IOException("it answers 409 without a size")));
-                default -> throw new IOException("it answers " + reply.status() + ": " + firstLine(body));
+                            .orElseThrow(() -> new IOException("it returned 409 without a size")));
+                default -> throw new IOException("it returned " + reply.status() + ": " + firstLine(body));
             };
         } catch (IOException e) {
             throw new LedgerException.Unavailable(prefix + " did not cosign: " + e.getMessage(), e);
@@ -63,9 +63,9 @@ record RemoteWitness(Web web, URI prefix, WitnessKey key) implements OtherWitnes
                     .filter(line -> line.name().equals(key.name()) && line.keyId() == key.keyId())
                     .findFirst()
                     .orElseThrow(() -> new LedgerException.Unavailable(
-                            key.name() + " did not cosign: its answer has no line of " + key.text(), null));
+                            key.name() + " did not cosign: its response has no signature by " + key.text(), null));
         } catch (MalformedTextException e) {
-            throw new LedgerException.Unavailable(key.name() + " did not cosign: its answer is no signature line", e);
+            throw new LedgerException.Unavailable(key.name() + " did not cosign: its response is not a signature line", e);
         }
     }
 

@@ -79,9 +79,9 @@ final class SealingRule {
 
     private Read unusable(String why) {
         Optional<String> trouble = Optional.of(
-                file.getFileName() + " cannot be used, so no case is sealed: " + why + ". Mend it; it is read again");
+                file.getFileName() + " cannot be used, so no case is certified: " + why + ". Fix it; it is reloaded automatically");
         if (!told.getAndSet(trouble).equals(trouble)) {
-            LOG.error("{} cannot be used, so no case is sealed: {}", file, why);
+            LOG.error("{} cannot be used, so no case is certified: {}", file, why);
         }
         return new Read(Optional.empty(), trouble);
     }

@@ -59,7 +59,7 @@ final class SecondOpinion implements AutoCloseable {
         try {
             return CheckpointText.of(cosigned).head();
         } catch (MalformedTextException e) {
-            throw new IllegalStateException("what a witness cosigned is a checkpoint", e);
+            throw new IllegalStateException("cannot parse a cosigned checkpoint", e);
         }
     }
 

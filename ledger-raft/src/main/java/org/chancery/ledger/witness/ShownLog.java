@@ -14,7 +14,7 @@ record ShownLog(Head head, LogView log) {
     /** What is said over another history of this log is about something that is not shown here. */
     void requireHistory(Head stated) throws Trouble {
         if (stated.size() > head.size()) {
-            throw new Trouble("it speaks of " + stated.size() + " entries, more than are cosigned here");
+            throw new Trouble("it covers " + stated.size() + " entries, more than are cosigned here");
         }
         boolean same = stated.size() == head.size()
                 ? stated.equals(head)
@@ -22,7 +22,7 @@ record ShownLog(Head head, LogView log) {
                         ? stated.equals(CheckpointRules.NOTHING)
                         : ProofVerifier.consistent(stated, head, log.consistencyProof(stated.size(), head.size()));
         if (!same) {
-            throw new Trouble("it speaks of another history of this log: compare its checkpoint with this log's");
+            throw new Trouble("it refers to another history of this log: compare its checkpoint with this log's");
         }
     }
 }

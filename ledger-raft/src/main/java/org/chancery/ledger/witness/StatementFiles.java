@@ -52,9 +52,9 @@ final class StatementFiles {
                         genuine.findings().orElseThrow(),
                         genuine.note().note().render()));
             }
-            LOG.warn("{} is not what this witness stated; it is not shown, and another is made", statement);
+            LOG.warn("{} is not a valid statement of this witness; ignoring it, a new one will be issued", statement);
         } catch (IOException e) {
-            LOG.warn("{} cannot be read; another statement is made: {}", statement, e.toString());
+            LOG.warn("{} cannot be read; a new statement will be issued: {}", statement, e.toString());
         }
         return Optional.empty();
     }

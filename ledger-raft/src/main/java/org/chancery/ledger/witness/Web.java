@@ -54,10 +54,10 @@ final class Web {
             return Optional.empty();
         }
         if (reply.status() == TOO_MANY) {
-            throw new IOException(address + " answers " + TOO_MANY);
+            throw new IOException(address + " returned " + TOO_MANY);
         }
         if (reply.status() != OK) {
-            throw new BadAnswer(address + " answers " + reply.status());
+            throw new BadAnswer(address + " returned " + reply.status());
         }
         return Optional.of(reply.body());
     }
@@ -89,7 +89,7 @@ final class Web {
                 throw late(response);
             }
             if (body.length > maxBytes) {
-                throw new BadAnswer(response.uri() + " answers with more than " + maxBytes + " bytes");
+                throw new BadAnswer(response.uri() + " returned more than " + maxBytes + " bytes");
             }
             return body;
         } catch (BadAnswer e) {

@@ -101,7 +101,7 @@ public final class Witness implements AutoCloseable {
             Path folder, String name, Collection<VerifierKey> logs, Clock clock, Disk disk, FolderLock lock)
             throws IOException {
         if (!SignedNote.isKeyName(name)) {
-            throw new IOException("'" + name + "' is no name for a key: no spaces, no plus sign");
+            throw new IOException("'" + name + "' is not a valid key name: no spaces, no plus sign");
         }
         WitnessSigner signer = WitnessSigner.open(folder.resolve("keys").resolve("witness.p12"), name, clock);
         Files.writeString(folder.resolve("witness.vkey"), signer.publicKey().text() + "\n");
@@ -294,7 +294,7 @@ public final class Witness implements AutoCloseable {
         try {
             lock.close();
         } catch (IOException e) {
-            throw new LedgerException.Unavailable("The witness's folder cannot be let go", e);
+            throw new LedgerException.Unavailable("Cannot unlock the witness's directory", e);
         }
     }
 }

@@ -81,8 +81,8 @@ final class WitnessFiles {
                 file.toString(),
                 0,
                 what,
-                "It says what this witness cosigned last, so it cosigns nothing without it. Do not put an older copy"
-                        + " back: begin a new witness with a folder and key of its own");
+                "It holds this witness's last cosigned checkpoint, without which it cannot cosign. Do not put an older copy"
+                        + " back: create a new witness with its own directory and key");
     }
 
     void keep(SignedNote cosigned) throws IOException {

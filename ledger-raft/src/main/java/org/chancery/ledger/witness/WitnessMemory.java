@@ -41,7 +41,7 @@ final class WitnessMemory implements JudgeMemory, Closeable {
         try {
             return view.entries(leaf, leaf + 1).getFirst();
         } catch (UncheckedIOException e) {
-            throw new LedgerException.Unavailable("Entry " + leaf + " cannot be had now: " + e.getMessage(), e);
+            throw new LedgerException.Unavailable("Entry " + leaf + " is currently unavailable: " + e.getMessage(), e);
         }
     }
 

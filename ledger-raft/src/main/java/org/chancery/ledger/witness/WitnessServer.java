@@ -80,14 +80,14 @@ final class WitnessServer implements AutoCloseable {
             if (PublishedFiles.isCertificate(path)
                     && !mayAsk(exchange.getRemoteAddress().getAddress())) {
                 exchange.getResponseHeaders().set("Retry-After", "1");
-                return text(TOO_MANY, "too many questions; ask again in a second\n");
+                return text(TOO_MANY, "too many requests; retry in a second\n");
             }
             return exchange.getRequestMethod().equals("GET")
                     ? read(path).map(body -> text(200, body)).orElseGet(() -> text(404, "nothing here\n"))
                     : text(405, "only GET\n");
         } catch (LedgerException e) {
             LOG.error("{} {}: {}", exchange.getRequestMethod(), path, e.getMessage());
-            return text(500, "the witness cannot write to its folder, so it did not sign; try again later\n");
+            return text(500, "the witness cannot write to its directory, so it did not sign; try again later\n");
         }
     }
 

@@ -34,7 +34,7 @@ final class WitnessSigner {
     SignedNote.Signature cosign(SignedNote checkpoint) {
         long seconds = clock.instant().getEpochSecond();
         if (seconds <= 0) {
-            throw new IllegalStateException("the clock says " + clock.instant() + "; a cosignature needs a true time");
+            throw new IllegalStateException("the clock says " + clock.instant() + "; a cosignature needs a valid time");
         }
         return publicKey.line(seconds, key.sign(WitnessKey.message(checkpoint, seconds)));
     }

@@ -67,7 +67,7 @@ final class WitnessedLog {
         try {
             return files.kept(kind);
         } catch (IOException e) {
-            throw new LedgerException.Unavailable("The kept contradictions of " + origin + " cannot be read", e);
+            throw new LedgerException.Unavailable("The stored fork evidence of " + origin + " cannot be read", e);
         }
     }
 
@@ -83,7 +83,7 @@ final class WitnessedLog {
         try {
             files.keep(WitnessFiles.Contradiction.INCONSISTENT, newest.get().note(), logOnly(note));
         } catch (IOException e) {
-            throw new LedgerException.Unavailable("The witness cannot write to its folder", e);
+            throw new LedgerException.Unavailable("The witness cannot write to its directory", e);
         }
     }
 
@@ -99,7 +99,7 @@ final class WitnessedLog {
             return objection.isPresent() ? objection.get() : cosign(request);
         } catch (IOException e) {
             throw new LedgerException.Unavailable(
-                    "The witness cannot write to its folder, so it did not sign; try again once it can", e);
+                    "The witness cannot write to its directory, so it did not sign; try again once it can", e);
         }
     }
 

@@ -103,7 +103,7 @@ class IdIndexTest {
         IdIndex index = open();
         assertThatThrownBy(() -> index.requireAt(ids.get(0), 0))
                 .isInstanceOf(LedgerException.DamagedStore.class)
-                .hasMessageContaining("do not lead to leaf 0");
+                .hasMessageContaining("do not map to leaf 0");
         index.requireAt(ids.get(2), 2);
         index.requireAt(ids.get(LEAVES - 1), LEAVES - 1);
         assertThatThrownBy(() -> index.requireAt(ids.get(LEAVES - 1), LEAVES - 2))

@@ -100,7 +100,7 @@ class StoreDamageTest {
         LedgerException.DamagedStore damage = damageAtOpening();
         assertThat(damage.file()).isEqualTo(journal.toString());
         assertThat(damage.offset()).isBetween(at - 100L, (long) at);
-        assertThat(damage).hasMessageContaining("at byte " + damage.offset()).hasMessageContaining("other peers");
+        assertThat(damage).hasMessageContaining("at byte " + damage.offset()).hasMessageContaining("other voters");
         assertThat(Files.readAllBytes(journal)).as("nothing was cut").isEqualTo(bytes);
     }
 
@@ -174,7 +174,7 @@ class StoreDamageTest {
             }
         }
         Files.write(folder.resolve("journal"), old);
-        assertThat(damageAtOpening()).hasMessageContaining("old one");
+        assertThat(damageAtOpening()).hasMessageContaining("older journal");
     }
 
     /** Also in a frame that makes no leaf, and while the store goes on. */
@@ -221,10 +221,10 @@ class StoreDamageTest {
             Files.write(journal, exchanged);
             assertThatThrownBy(() -> store.leaf(LEAVES))
                     .isInstanceOf(LedgerException.DamagedStore.class)
-                    .hasMessageContaining("does not fit its hash in the tree");
+                    .hasMessageContaining("does not match its hash in the tree");
             assertThatThrownBy(store::verifyWhole)
                     .isInstanceOf(LedgerException.DamagedStore.class)
-                    .hasMessageContaining("does not fit its hash in the tree");
+                    .hasMessageContaining("does not match its hash in the tree");
             Files.write(journal, sound);
             store.verifyWhole();
         }

@@ -132,7 +132,7 @@ class TokenKeyIT {
         Path wrong = ownerOnly("wrong", "0000-secret\n");
         assertThatThrownBy(() -> TokenKey.open(place("log", wrong), ORIGIN))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("refuses the PIN in " + wrong)
+                .hasMessageContaining("rejects the PIN in " + wrong)
                 .hasMessageContaining("not tried again")
                 .hasMessageNotContaining("0000-secret");
         Path mayChange = ownerOnly("changing", PIN);
@@ -142,10 +142,10 @@ class TokenKeyIT {
         Files.writeString(mayChange, "0000-secret");
         logOut();
         assertThatThrownBy(() -> token.sign(message)).hasMessageContaining("CKR_");
-        assertThatThrownBy(() -> token.sign(message)).hasMessageContaining("refuses the PIN");
+        assertThatThrownBy(() -> token.sign(message)).hasMessageContaining("rejects the PIN");
         // the right PIN is back, but a token that refused one is not asked again by itself
         Files.writeString(mayChange, PIN);
-        assertThatThrownBy(() -> token.sign(message)).hasMessageContaining("refuses the PIN");
+        assertThatThrownBy(() -> token.sign(message)).hasMessageContaining("rejects the PIN");
         assertThat(TokenKey.open(place("log", mayChange), ORIGIN).sign(message)).isNotEmpty();
     }
 
@@ -179,10 +179,10 @@ class TokenKeyIT {
         assertThat(change.entries()).containsExactly(0L, 1L);
         assertThat(Files.readAllLines(data.resolve("log.vkey")).getLast()).isEqualTo(change.key());
         assertThat(data.resolve("voter-1/keys/log.p-256.p12")).doesNotExist();
-        assertThatThrownBy(() -> Quorum.start(inFile)).hasMessageContaining("its key lies in a token");
+        assertThatThrownBy(() -> Quorum.start(inFile)).hasMessageContaining("its key is in a token");
         assertThatThrownBy(() -> LogKeys.change(
                         inToken, new LogKeys.Line.InToken("log"), routine, List.of(clerk), Clock.systemUTC()))
-                .hasMessageContaining("signs already");
+                .hasMessageContaining("already the active key");
         assertThatThrownBy(() -> LogKeys.change(
                         inToken,
                         new LogKeys.Line.Further(Signing.Algorithm.P256),
@@ -204,7 +204,7 @@ class TokenKeyIT {
         QuorumConfig inNext = plain.signingWith(new Signing(Set.of(), Optional.of(place("next", pinFile))));
         assertThatThrownBy(() -> LogKeys.change(
                         inNext, new LogKeys.Line.InToken("log"), routine, List.of(clerk), Clock.systemUTC()))
-                .hasMessageContaining("ended before");
+                .hasMessageContaining("was revoked");
         assertThat(data.resolve("log.p-256.next")).doesNotExist();
         theTokenIsLost(data, inFile, inNext, clerk);
     }
@@ -216,7 +216,7 @@ class TokenKeyIT {
         String before = Files.readAllLines(data.resolve("log.vkey")).getLast();
         assertThatThrownBy(() ->
                         LogKeys.change(inFile, file, new LogKeys.Reason.Routine(), List.of(clerk), Clock.systemUTC()))
-                .hasMessageContaining("has to sign the entry");
+                .hasMessageContaining("must sign the entry");
         assertThat(data.resolve("log.p-256.next")).doesNotExist();
         LogKeys.Change change =
                 LogKeys.change(inFile, file, new LogKeys.Reason.Lost(), List.of(clerk), Clock.systemUTC());

@@ -177,16 +177,16 @@ class BackupIT {
             Records.appendSurely(group.ledger()); // as an erasure does
             makeAll(group, Optional.of(persons));
             assertThatThrownBy(() -> make("data", Optional.of(temp.resolve("backup/person-keys"))))
-                    .hasMessageContaining("must not lie in the backup");
+                    .hasMessageContaining("must not be stored in the backup");
             assertThatThrownBy(() -> make("data", Optional.of(temp.resolve("data/person-keys"))))
                     .as("the next backup would take the file with it")
-                    .hasMessageContaining("must not lie in the backup");
+                    .hasMessageContaining("must not be stored in the backup");
         }
         refused(config("data"), PLAIN, "is not empty");
         refused(
                 config("restored"),
                 new Backup.Wish(false, Optional.of(temp.resolve("older")), Optional.empty()),
-                "bring back what was erased");
+                "bring back erased data");
         Path manifest = temp.resolve("backup/manifest");
         String sound = Files.readString(manifest);
         Files.writeString(manifest, sound.replace("\n4\n", "\n2\n"));
@@ -201,11 +201,11 @@ class BackupIT {
         refused(config("restored"), new Backup.Wish(false, Optional.of(persons), Optional.empty()), "another log");
         Files.move(temp.resolve("backup/store"), temp.resolve("store"));
         Files.move(temp.resolve("other/voter-1/store"), temp.resolve("backup/store"));
-        refused(config("restored"), PLAIN, "do not make the tree that the log signed");
+        refused(config("restored"), PLAIN, "do not match the tree that the log signed");
         assertThat(temp.resolve("restored")).doesNotExist();
         assertThat(temp.resolve("restored.restoring")).doesNotExist();
         try (LocalGroup group = LocalGroup.start(config("data"))) {
-            assertThatThrownBy(() -> make("data", Optional.empty())).hasMessageContaining("another history");
+            assertThatThrownBy(() -> make("data", Optional.empty())).hasMessageContaining("history differs");
             assertThat(group.ledger().head().size()).isEqualTo(4);
         }
     }

@@ -103,7 +103,7 @@ class CheckpointSignerTest {
                 new CheckpointSigner(key, store, folder.resolve("other"), counting(), checkpoint -> {})) {
             assertThatThrownBy(keyless::newest)
                     .isInstanceOf(LedgerException.Unavailable.class)
-                    .hasMessageContaining("waits for the log's key");
+                    .hasMessageContaining("is waiting for the log's key");
             later.set(Optional.of(LogKey.open(folder.resolve("side.p12"), "chancery.test/side")));
             append();
             keyless.advanced();

@@ -126,7 +126,7 @@ class ClusterIT {
                         .orElseThrow()
                         .ask("voter-2", "hearing", new byte[] {1}, Duration.ofSeconds(10)))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("voter-2 did not answer");
+                .hasMessageContaining("voter-2 did not respond");
         Records.await(
                 "voter-3 misses voter-2",
                 () -> nodes.get("voter-3").ledger().status().peers().stream()
@@ -165,7 +165,7 @@ class ClusterIT {
         assertThatThrownBy(() -> Cluster.found(
                         ORIGIN, List.of(new Cluster.Seat(nodes.folder("voter-1"), "127.0.0.1", 1)), Signing.PLAIN))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("holds a voter already");
+                .hasMessageContaining("already holds a voter");
         assertThatThrownBy(() -> LocalGroup.start(new QuorumConfig(
                         "other.test/log", nodes.folder("voter-1"), List.of(), Duration.ofSeconds(4), 0)))
                 .isInstanceOf(LedgerException.Unavailable.class)

@@ -166,7 +166,7 @@ class ClusterKeysIT {
         Instant since = CLOCK.instant().minusSeconds(3600);
 
         assertThatThrownBy(() -> LogKeys.stolen(nodes.config(away), present, since, officers, CLOCK))
-                .hasMessageContaining("the log's present key");
+                .hasMessageContaining("the log's current key");
         LogKeys.stolen(nodes.config(away), firstKey, since, officers, CLOCK);
 
         nodes.start(away);
@@ -309,7 +309,7 @@ class ClusterKeysIT {
         assertThat(LogKeys.change(nodes.config(repeating), theft, officers, CLOCK))
                 .isEqualTo(new LogKeys.Change(next.text(), List.of(first, second)));
         assertThatThrownBy(() -> LogKeys.change(nodes.config(repeating), theft, officers, CLOCK))
-                .hasMessageContaining("in the log already");
+                .hasMessageContaining("already in the log");
         nodes.start(repeating);
         nodes.running().keySet().forEach(this::awaitToldOfTheft);
     }
@@ -403,7 +403,7 @@ class ClusterKeysIT {
                         nodes.config("voter-1"), new LogKeys.Reason.Compromised(CLOCK.instant()), officers, CLOCK))
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("The key was not changed")
-                .hasMessageContaining("Most nodes must run");
+                .hasMessageContaining("A majority must run");
         nodes.start(all);
         awaitSigning(firstKey, all);
     }
@@ -413,6 +413,6 @@ class ClusterKeysIT {
         nodes.stop("voter-1");
         assertThatThrownBy(() ->
                         LogKeys.begin(nodes.config("voter-1"), Signing.Algorithm.P256, officers.subList(0, 1), CLOCK))
-                .hasMessageContaining("settled when it was founded");
+                .hasMessageContaining("fixed when it is created");
     }
 }

@@ -42,7 +42,7 @@ class DamagedVoterIT {
             assertThat(out.role()).isEqualTo(Role.UNREACHABLE);
             assertThat(out.trouble().orElseThrow())
                     .contains(segment.getParent().getParent().toString())
-                    .contains("move the folder");
+                    .contains("move the directory");
             assertThat(segment).hasBinaryContent(rotten);
             Files.move(segment.getParent().getParent(), data.resolve("rotten"));
             group.start("voter-3");
@@ -72,7 +72,7 @@ class DamagedVoterIT {
             assertThat(damaged.trouble().orElseThrow())
                     .contains("voter-2")
                     .contains("at byte")
-                    .contains("move the folder");
+                    .contains("move the directory");
             assertThat(Records.appendSurely(group.ledger()).index()).isEqualTo(300);
             assertThatThrownBy(() -> group.start("voter-2")).isInstanceOf(LedgerException.DamagedStore.class);
 

@@ -82,15 +82,15 @@ class FullDiskIT {
         free.get(first).set(FLOOR / 4 - 1);
         LocalGroup spent = nodes.get(first);
         Records.await(
-                "it stands aside",
+                "it is suspended",
                 () -> spent.ledger().status().peers().stream()
                         .anyMatch(peer -> peer.trouble()
-                                .filter(why -> why.contains("stands aside"))
+                                .filter(why -> why.contains("is suspended"))
                                 .isPresent()));
         Records.await("its voter is stopped", () -> spent.slot(first).running().isEmpty());
         assertThatThrownBy(() -> spent.ledger().head())
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("until its disk has room");
+                .hasMessageContaining("until its disk has space");
         nodes.append(120); // past a snapshot: it cannot have them from Raft's log
         assertThat(spent.ledger().status().head().size()).isEqualTo(10);
 

@@ -88,7 +88,7 @@ class FurtherLinesTest {
     void aKeyThatLiesInATokenIsNotMadeInAFile() throws IOException {
         VerifierKey first = start(false);
         new KeyFiles(data, LINE).keep(KeyFiles.inToken("log"), first);
-        refused("its key lies in a token");
+        refused("its key is in a token");
     }
 
     private void refused(String why) {

@@ -122,7 +122,7 @@ class LeafCopyTest {
                 .isInstanceOf(ExecutionException.class)
                 .cause()
                 .isInstanceOf(LedgerException.DamagedStore.class)
-                .hasMessageContaining("holds a record already");
+                .hasMessageContaining("already holds a record");
     }
 
     @Test

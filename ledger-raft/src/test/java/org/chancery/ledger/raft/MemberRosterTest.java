@@ -271,10 +271,10 @@ class MemberRosterTest {
         here.voting(voters(List.of("voter-1", "voter-2", "voter-3")));
         assertThatThrownBy(() -> here.voting(voters(List.of("voter-1", "voter-2", "voter-3", "voter-4"))))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("voter-4 votes, and no entry");
+                .hasMessageContaining("voter-4 votes, but no ledger entry");
         assertThatThrownBy(() -> here.voting(voters(List.of("voter-1", "voter-2"))))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("voter-3 votes no more");
+                .hasMessageContaining("voter-3 no longer votes");
         read(Orders.signed(at(1), at(2), newcomer, "remove voter-3"));
         here.voting(voters(List.of("voter-1", "voter-2", "voter-3", "voter-4")));
         here.voting(voters(List.of("voter-1", "voter-2", "voter-4")));

@@ -69,7 +69,7 @@ class MemberTlsIT {
         }
         assertThat(said.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .anyMatch(line -> line.startsWith("A stranger was refused"));
+                .anyMatch(line -> line.startsWith("Rejected a connection from outside this group"));
     }
 
     /** One member in other hands would end the whole group by it. */

@@ -118,7 +118,7 @@ class NewKeyTest {
         files.keep(KeyFiles.inToken("label"), present);
         assertThatThrownBy(() -> inFile(ROUTINE))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("has to sign the entry");
+                .hasMessageContaining("must sign the entry");
         assertThat(files.next()).isEmpty();
         assertThat(inFile(LOST).next().before()).isEqualTo(present);
     }
@@ -136,15 +136,15 @@ class NewKeyTest {
         main.history(told(first, new KeyEvent.Compromised(first.verifierKey(), Instant.EPOCH)));
         assertThatThrownBy(() -> KeyChange.requireAnnounced(data))
                 .as("it was stolen, as an entry says")
-                .hasMessageContaining("half-way");
+                .hasMessageContaining("key change is incomplete");
         main.history(KeyHistory.NONE);
         main.use(next, second.verifierKey());
         assertThatThrownBy(() -> KeyChange.requireAnnounced(data))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("half-way")
-                .hasMessageContaining("repeat the command");
+                .hasMessageContaining("key change is incomplete")
+                .hasMessageContaining("repeat the same ./chancery keys");
         main.history(told(second, new KeyEvent.Added(second.verifierKey(), second.verifierKey())));
-        assertThatThrownBy(() -> KeyChange.requireAnnounced(data)).hasMessageContaining("half-way");
+        assertThatThrownBy(() -> KeyChange.requireAnnounced(data)).hasMessageContaining("key change is incomplete");
         main.history(told(second, new KeyEvent.Added(second.verifierKey(), first.verifierKey())));
         KeyChange.requireAnnounced(data);
         main.finish(next, List.of(voter));
@@ -164,7 +164,7 @@ class NewKeyTest {
         Path inTheWay = Files.createDirectories(data.resolve("witnesses.policy.new/x"));
         assertThatThrownBy(() -> main.use(next, second)).isInstanceOf(UncheckedIOException.class);
         assertThat(main.isInUse(next)).isTrue();
-        assertThatThrownBy(() -> KeyChange.requireAnnounced(data)).hasMessageContaining("half-way");
+        assertThatThrownBy(() -> KeyChange.requireAnnounced(data)).hasMessageContaining("key change is incomplete");
         Files.delete(inTheWay);
         main.use(next, second);
         assertThat(policy).content().contains(second.text());

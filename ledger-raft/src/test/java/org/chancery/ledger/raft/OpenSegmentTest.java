@@ -105,7 +105,7 @@ class OpenSegmentTest {
                 .as(how)
                 .isInstanceOf(LedgerException.DamagedStore.class)
                 .hasMessageContaining(file.toString())
-                .hasMessageContaining("move the folder");
+                .hasMessageContaining("move the directory");
         assertThat(file).hasBinaryContent(bytes);
     }
 

@@ -41,6 +41,6 @@ class PersonKeyChangeTest {
         assertThatThrownBy(() -> PersonKeyChange.decode(whole.substring(0, 5)))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> PersonKeyChange.decode(ByteString.copyFrom(new byte[] {1, 'x'})))
-                .hasMessageContaining("unknown change of person keys 'x'");
+                .hasMessageContaining("unknown subject key change 'x'");
     }
 }

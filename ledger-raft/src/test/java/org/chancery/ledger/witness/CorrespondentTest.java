@@ -54,7 +54,7 @@ class CorrespondentTest {
         }));
         assertThat(correspondent.cosign(log.checkpoint(9), log.head(9), view(log)))
                 .isEmpty();
-        assertThat(trouble(correspondent).orElseThrow()).contains("cannot be asked", "undefined scheme");
+        assertThat(trouble(correspondent).orElseThrow()).contains("unreachable", "undefined scheme");
     }
 
     @Test

@@ -341,7 +341,7 @@ class JuryTest {
         for (int seconds : new int[] {10, 20, 40}) { // ever more seldom, though all was read well each time
             assertThatThrownBy(() -> jury.judge(head, log))
                     .isInstanceOf(LedgerException.Unavailable.class)
-                    .hasMessageContaining("had put by")
+                    .hasMessageContaining("saved checker state")
                     .hasMessageContaining("a case is another")
                     .hasMessageContaining(now.plusSeconds(seconds).toString());
             assertThat(jury.newest()).isEmpty();

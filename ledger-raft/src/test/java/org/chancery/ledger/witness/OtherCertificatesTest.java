@@ -90,7 +90,7 @@ class OtherCertificatesTest {
     @Test
     void aCaseIsSealedWithItsSignatureAndNotWithout() throws Exception {
         try (Cosigning node = node()) {
-            await(() -> node.sealing("c", 0).reasons().getOrDefault("court", "").contains("stated nothing"));
+            await(() -> node.sealing("c", 0).reasons().getOrDefault("court", "").contains("issued no statement"));
             assertThat(node.sealing("c", 0).isSealed()).isFalse();
             assertThat(node.sealing("c", 0).missing()).containsExactly("court");
             assertThat(node.certificates("c", 0)).isEmpty();
@@ -351,7 +351,7 @@ class OtherCertificatesTest {
             assertThat(certificates.of("d")).isPresent();
             assertThat(certificates.refusal("c"))
                     .hasValueSatisfying(why ->
-                            assertThat(why).contains("cannot be had").contains(status == 200 ? "more than" : "500"));
+                            assertThat(why).contains("cannot be fetched").contains(status == 200 ? "more than" : "500"));
             log.asked.clear();
             assertThat(rounds(certificates, said, 2)).isEmpty();
             assertThat(log.asked.stream().filter(path("c")::equals))
@@ -387,7 +387,7 @@ class OtherCertificatesTest {
         certificates.lookedAt("d", 1);
         rounds(certificates, said, 1);
         assertThat(certificates.refusal("d"))
-                .hasValueSatisfying(why -> assertThat(why).contains("cannot be kept here"));
+                .hasValueSatisfying(why -> assertThat(why).contains("cannot be stored locally"));
     }
 
     /** After a start a node knows what it has; what somebody looks at is asked for first. */
@@ -420,6 +420,6 @@ class OtherCertificatesTest {
         certificates.lookedAt("c", 0);
         assertThatThrownBy(() -> rounds(certificates, said, 1))
                 .isInstanceOf(Trouble.class)
-                .hasMessageContaining("cannot be asked for certificates");
+                .hasMessageContaining("case certificates cannot be fetched");
     }
 }

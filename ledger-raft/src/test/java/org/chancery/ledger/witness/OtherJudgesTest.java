@@ -120,7 +120,7 @@ class OtherJudgesTest {
     @Test
     void itIsShownWithItsListAndRenewed() throws Exception {
         cosigned();
-        await(() -> silent("stated nothing"));
+        await(() -> silent("issued no statement"));
         stated();
         await(() -> !node.lawfulness().isEmpty());
         Lawfulness said = node.lawfulness().getFirst();
@@ -168,7 +168,7 @@ class OtherJudgesTest {
         try (OtherJudges waiting =
                 new OtherJudges(ORIGIN, List.of(witness), keys, temp.resolve("waiting"), Duration.ofMillis(20))) {
             assertThat(waiting.silence(court.key().name()))
-                    .contains(new JudgeSilence("it has not answered yet", false));
+                    .contains(new JudgeSilence("it has not responded yet", false));
             stated();
             Head head = log.store().head();
             waiting.cosigned(head, view(head));
@@ -186,7 +186,7 @@ class OtherJudgesTest {
         await(() -> status().silence().isEmpty());
         log.growTo(30);
         cosigned();
-        await(() -> silent("of more than the first 20 entries"));
+        await(() -> silent("beyond the first 20 entries"));
         assertThat(node.lawfulness().getFirst().head().size()).isEqualTo(20);
         stated();
         await(() -> status().silence().isEmpty());
@@ -197,7 +197,7 @@ class OtherJudgesTest {
         Files.delete(keys);
         stated();
         cosigned();
-        await(() -> silent("add the key of its judge to sealing.policy"));
+        await(() -> silent("add its conformance key to sealing.policy"));
         assertThat(node.lawfulness()).isEmpty();
         trust("nonsense");
         await(() -> silent("see its line 2"));
@@ -217,7 +217,7 @@ class OtherJudgesTest {
         await(() -> status().head().size() == 20);
         assertThat(status().silence()).isEmpty();
         stated();
-        await(() -> silent("add the key of its judge"));
+        await(() -> silent("add its conformance key"));
     }
 
     @Test
@@ -263,13 +263,13 @@ class OtherJudgesTest {
         log.other.remove(list);
         await(() -> silent("does not serve the list"));
         put(path, said.note().replace("deviations 1", "deviations 0"));
-        await(() -> silent("signature is not its own"));
+        await(() -> silent("signature is invalid"));
         SignedNote note = SignedNote.parse(said.note());
         SignedNote.Signature line = note.signatures().getFirst();
         put(path, new SignedNote(note.text(), List.of(new SignedNote.Signature("other", 7, line.bytes()))).render());
         await(() -> silent("signed by other"));
         put(path, "nothing\n");
-        await(() -> silent("no statement"));
+        await(() -> silent("not a statement"));
         assertThat(node.lawfulness()).isEmpty();
         put(path, said.note());
         put(list, said.findingsText());

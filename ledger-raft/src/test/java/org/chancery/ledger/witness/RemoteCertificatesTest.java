@@ -108,12 +108,12 @@ class RemoteCertificatesTest {
         String text =
                 court.sign(court.statement("c", 0, 3, "deviated"), NOON).note().render();
         serve(text.replace("\"deviated\"", "\"followed\""));
-        refused("signature is not its own");
+        refused("signature is invalid");
         SigningKey thief = SigningKey.open(temp.resolve("thief.p12"), "lawfulness", "thief.example/lawfulness");
         serve(CertifyingCourt.sign(thief, genuine(), NOON));
         refused("signed by thief.example/lawfulness, not by the key that is trusted for it");
         serve("<html>moved</html>\n");
-        refused("no certificate");
+        refused("not a certificate");
         serve("x".repeat(RemoteCertificates.MAX_BYTES + 1));
         refused("more than");
     }
@@ -137,7 +137,7 @@ class RemoteCertificatesTest {
         certified(court.statement(new Head(5, new Hash(new byte[32])), "c", 0, 3, "followed"));
         refused("another history of this log");
         certified(court.statement(new Head(9, new Hash(new byte[32])), "c", 0, 3, "followed"));
-        refused("speaks of 9 entries, more than are cosigned here");
+        refused("covers 9 entries, more than are cosigned here");
         CaseStatement elsewhere = genuine();
         certified(new CaseStatement("c", elsewhere.json().replace(ORIGIN, "other.example/main")));
         refused("certificate of another case");
@@ -202,13 +202,13 @@ class RemoteCertificatesTest {
         String ofTwo = found(5, "deviation-recorded", "\"of\":\"2\",\"what\":\"skipped\"");
         String ofThree = found(5, "deviation-recorded", "\"of\":\"3\",\"what\":\"skipped\"");
         certified(recorded("", ""));
-        refused("its own findings do not let it");
+        refused("its own findings do not");
         certified(recorded(two + "," + three, ofTwo));
-        refused("its own findings do not let it");
+        refused("its own findings do not");
         certified(recorded(two, ofTwo));
         refused("lists a deviation that the certificate leaves out");
         certified(recorded(two + "," + three, ofTwo + "," + ofThree));
-        refused("could not judge entry 6");
+        refused("could not check entry 6");
         said = stated(atTwo, atThree, elsewhere);
         assertThat(fetch()).isPresent();
     }

@@ -57,7 +57,7 @@ class RemoteModelsTest {
         assertThat(models.byHash(serve(model, model)).orElseThrow()).isEqualTo(model);
         String other = serve(bytes("<good/>"), bytes("<evil/>"));
         assertThat(models.byHash(other)).isEmpty();
-        assertThat(models.missing().get(other)).contains("another hash");
+        assertThat(models.missing().get(other)).contains("a different hash");
         byte[] longest = new byte[RemoteModels.MAX_BYTES];
         assertThat(models.byHash(serve(longest, longest))).isPresent();
         byte[] longer = new byte[RemoteModels.MAX_BYTES + 1];
@@ -94,7 +94,7 @@ class RemoteModelsTest {
         assertThat(models.byHash(hash(bytes("b")))).isEmpty();
         assertThat(models.missing())
                 .hasSize(2)
-                .allSatisfy((hash, why) -> assertThat(why).contains("does not answer"));
+                .allSatisfy((hash, why) -> assertThat(why).contains("does not respond"));
     }
 
     @Test

@@ -76,7 +76,7 @@ class WitnessMemoryTest {
             Files.writeString(file, spoilt);
             assertThatThrownBy(this::open)
                     .isInstanceOf(LedgerException.DamagedStore.class)
-                    .hasMessageContaining("begin a new witness");
+                    .hasMessageContaining("create a new witness");
         }
         Files.writeString(file, kept);
         witness = open();

@@ -149,7 +149,7 @@ class WitnessProcessIT {
         log.other.put("/ledgers/north/checkpoint", main.getBytes(StandardCharsets.UTF_8));
         Outcome hidden = withShard("north");
         assertThat(hidden.code).as("the main log shown in place of a shard").isOne();
-        assertThat(hidden.output).contains("shows another log");
+        assertThat(hidden.output).contains("serves another log");
     }
 
     private Outcome withShard(String name) {

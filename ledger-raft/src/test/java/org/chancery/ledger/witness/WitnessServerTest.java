@@ -250,7 +250,7 @@ class WitnessServerTest {
         AddCheckpoint request = AddCheckpoint.of(0, List.of(), log.checkpoint(3));
         assertThatThrownBy(() -> remote.ask(request))
                 .isInstanceOf(LedgerException.Unavailable.class)
-                .hasMessageContaining("no line of w.example");
+                .hasMessageContaining("no signature by w.example");
         server.close();
         assertThatThrownBy(() -> remote.ask(request)).isInstanceOf(LedgerException.Unavailable.class);
     }

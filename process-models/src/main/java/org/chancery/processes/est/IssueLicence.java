@@ -53,7 +53,7 @@ final class IssueLicence implements Work {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(place);
             return "est-address/" + Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

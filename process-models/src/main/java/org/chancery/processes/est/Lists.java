@@ -32,7 +32,7 @@ final class Lists {
         try {
             return JSON.readTree(list.orElse("[]"));
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("not a list of a form", e);
+            throw new IllegalArgumentException("invalid form list", e);
         }
     }
 }

@@ -56,7 +56,7 @@ public record Account(
     }
 
     private static <T> T present(T member, String name) {
-        return Objects.requireNonNull(member, () -> "an account lacks the member '" + name + "'");
+        return Objects.requireNonNull(member, () -> "an account lacks the field '" + name + "'");
     }
 
     /** As whom this person acts in the engine. */

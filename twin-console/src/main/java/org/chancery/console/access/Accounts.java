@@ -155,7 +155,7 @@ public final class Accounts {
         try {
             Account[] accounts = JSON.readValue(Files.readString(file), Account[].class);
             if (accounts == null || Arrays.asList(accounts).contains(null)) {
-                throw new Unusable(file, "it holds 'null' in the place of an account", null);
+                throw new Unusable(file, "it contains 'null' instead of an account", null);
             }
             return accounts;
         } catch (AccessDeniedException e) {
@@ -180,12 +180,12 @@ public final class Accounts {
         return where
                 + switch (e) {
                     case UnrecognizedPropertyException unknown ->
-                        "an account has no member '" + unknown.getPropertyName() + "'";
+                        "an account has the unknown field '" + unknown.getPropertyName() + "'";
                     case ValueInstantiationException incomplete ->
                         incomplete.getCause().getMessage();
                     case DatabindException wrong
                     when !member.isEmpty() ->
-                        "the value of '" + member + "' is not of its kind or not one of those known";
+                        "the value of '" + member + "' has the wrong type or is not an allowed value";
                     case DatabindException wrong -> "it is not a list of accounts";
                     default -> e.getOriginalMessage().lines().findFirst().orElse("it is not JSON");
                 };

@@ -32,10 +32,10 @@ public final class ErasedNames implements AutoCloseable {
         try {
             int found = accounts.forgetNames(erased);
             if (found > 0) {
-                LOG.info("Erased persons: the names went out of {} accounts", found);
+                LOG.info("Removed the names of erased persons from {} accounts", found);
             }
         } catch (RuntimeException e) { // the next round may succeed, and must take place
-            LOG.warn("The names of erased persons could not be taken out of the accounts: {}", e.getMessage());
+            LOG.warn("Failed to remove the names of erased persons from the accounts: {}", e.getMessage());
         }
     }
 

@@ -96,7 +96,7 @@ final class IdentityProvider {
                 .retrieve()
                 .body(new ParameterizedTypeReference<>() {});
         if (told == null || !settings.issuer().equals(told.get("issuer"))) {
-            throw new IllegalStateException("it does not call itself " + settings.issuer());
+            throw new IllegalStateException("its issuer is not " + settings.issuer());
         }
         return ClientRegistrations.fromOidcConfiguration(told)
                 .registrationId(NAME)

@@ -42,11 +42,11 @@ final class LoginRounds implements AutoCloseable {
             complained = false;
         } catch (EngineException refusal) {
             if (!complained && !last) {
-                LOG.warn("Log-ins cannot be recorded at present ({}); they wait in memory", refusal.code());
+                LOG.warn("Logins cannot be recorded at present ({}); buffering them in memory", refusal.code());
             }
             complained = true;
         } catch (RuntimeException e) { // or no further round would follow
-            LOG.error("Log-ins could not be recorded; it is tried again", e);
+            LOG.error("Failed to record logins; will retry", e);
         }
     }
 
@@ -54,7 +54,7 @@ final class LoginRounds implements AutoCloseable {
         try {
             open.sweep();
         } catch (RuntimeException e) { // likewise
-            LOG.error("Sessions that are over could not be closed; it is tried again", e);
+            LOG.error("Failed to close expired sessions; will retry", e);
         }
     }
 
@@ -64,13 +64,13 @@ final class LoginRounds implements AutoCloseable {
         try {
             recording.submit(() -> record(true)).get(LAST_ROUND.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("The last round did not end", e);
+            LOG.debug("The final flush did not complete", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         recording.shutdown();
         if (journal.waiting() > 0) {
-            LOG.warn("{} lines of the audit of log-ins were not recorded before the stop", journal.waiting());
+            LOG.warn("{} login audit entries were not recorded before shutdown", journal.waiting());
         }
     }
 }

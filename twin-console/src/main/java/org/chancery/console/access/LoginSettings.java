@@ -58,7 +58,7 @@ public record LoginSettings(
                     clientSecretFile == null ? Path.of("") : clientSecretFile; // an empty text binds to nothing
             grants = List.copyOf(grants);
             if (!issuer.isEmpty()) {
-                require(isSafe(issuer), "provider.issuer must be an https address, or one of this machine");
+                require(isSafe(issuer), "provider.issuer must be an https or localhost URL");
                 require(!clientId.isBlank(), "provider.client-id must be set");
                 require(
                         clientSecretFile.toString().isEmpty() || Files.isReadable(clientSecretFile),

@@ -28,7 +28,7 @@ public final class OperatorToken {
 
         private Unusable(Path file, String why, IOException cause) {
             super("The operator's token in " + file + " cannot be used: " + why
-                    + ". Correct the file, or delete it if it is in the data folder, and start again.");
+                    + ". Correct the file, or delete it if it is in the data directory, and start again.");
             initCause(cause);
         }
     }

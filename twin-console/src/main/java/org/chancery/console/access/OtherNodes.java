@@ -39,7 +39,7 @@ record OtherNodes(Optional<Members> members, Supplier<List<String>> names) {
         try {
             return Optional.of(members.ask(name, topic, question, patience));
         } catch (LedgerException away) {
-            LOG.debug("{} did not answer about {}", name, topic, away);
+            LOG.debug("{} did not respond on topic {}", name, topic, away);
             return Optional.empty();
         }
     }

@@ -171,14 +171,14 @@ final class ProviderLogin extends OncePerRequestFilter {
             if (singleSignOn || wasAskedAgain(user, question)) {
                 return Optional.of(user);
             }
-            LOG.warn("A code of the identity provider was not accepted: its auth_time is missing or too old");
+            LOG.warn("Rejected an authorisation code from the identity provider: auth_time is missing or too old");
             return Optional.empty();
         } catch (AuthenticationException refused) {
             // a refusal's own words may quote claims
             String why = refused instanceof OAuth2AuthenticationException told
                     ? told.getError().getErrorCode()
                     : refused.getClass().getSimpleName();
-            LOG.warn("A code of the identity provider was not accepted: {}", why);
+            LOG.warn("Rejected an authorisation code from the identity provider: {}", why);
             return Optional.empty();
         }
     }

@@ -63,7 +63,7 @@ public final class SignedIn implements UserDetails {
 
     /** @throws IllegalStateException if nobody is signed in */
     public static SignedIn current() {
-        return find().orElseThrow(() -> new IllegalStateException("nobody is signed in"));
+        return find().orElseThrow(() -> new IllegalStateException("no user is signed in"));
     }
 
     /** Whoever is signed in; empty for a stranger. */

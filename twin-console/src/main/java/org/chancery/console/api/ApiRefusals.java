@@ -52,7 +52,7 @@ class ApiRefusals {
             case EngineException.Failed e -> HttpStatus.INTERNAL_SERVER_ERROR;
         };
         if (refusal instanceof EngineException.Failed) {
-            LOG.error("An act failed inside the engine", refusal);
+            LOG.error("A command failed inside the engine", refusal);
         }
         ProblemDetail problem = ProblemDetail.forStatusAndDetail(status, words.plain(refusal, locale));
         if (refusal instanceof EngineException.InvalidInput unfit) {

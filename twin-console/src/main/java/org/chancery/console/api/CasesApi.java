@@ -40,7 +40,7 @@ class CasesApi {
     }
 
     /** @param at place of one of its records: the case as it stood after that; now, if it is left out */
-    @Operation(summary = "A case, now or as it stood after the record 'at'")
+    @Operation(summary = "Returns a case, in its current state or as of the record 'at'")
     @GetMapping("/cases/{number}")
     Case one(@PathVariable String number, @RequestParam Optional<Long> at) {
         Cases.View view = at.map(leaf -> engine.cases().view(SignedIn.actor(), number, leaf))
@@ -71,7 +71,7 @@ class CasesApi {
     }
 
     /** The case's transitions in log order, each with the address of its receipt. */
-    @Operation(summary = "A case's records, each with the address of its receipt")
+    @Operation(summary = "Lists a case's records, each with its receipt URL")
     @GetMapping("/cases/{number}/receipts")
     List<Place> receipts(@PathVariable String number) {
         Map<Long, List<Cases.Step>> leaves = engine.cases().trail(SignedIn.actor(), number).stream()

@@ -32,7 +32,7 @@ class InForceApi {
     }
 
     /** @param at see {@link Moment}; now, if it is left out */
-    @Operation(summary = "The version of a service that was in force at a moment, with its proof")
+    @Operation(summary = "Returns the version of a service that was effective at a given time, with its proof")
     @GetMapping("/api/services/{service}/in-force")
     InForce inForce(@PathVariable String service, @RequestParam Optional<String> at) {
         Instant now = clock.instant();

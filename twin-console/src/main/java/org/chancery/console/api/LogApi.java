@@ -117,7 +117,7 @@ class LogApi {
     }
 
     /** What the witnesses state of this log's lawfulness, the newest statement of each. */
-    @Operation(summary = "The witnesses' newest statements of lawfulness")
+    @Operation(summary = "Lists the latest conformance statement of each witness")
     @GetMapping("/api/ledger/lawfulness")
     List<Statement> lawfulness(@RequestParam(defaultValue = Shards.MAIN) String shard) {
         return statements(shard)
@@ -207,7 +207,7 @@ class LogApi {
     }
 
     /** Peers, height and root as this node knows them. */
-    @Operation(summary = "Who leads, and whether a quorum answers")
+    @Operation(summary = "Returns the leader and whether a quorum is available")
     @GetMapping("/api/ledger/status")
     Status status(@RequestParam(defaultValue = Shards.MAIN) String shard) {
         Engine asked = shards.all().stream() // strangers wait for no shard, and ask no database

@@ -34,26 +34,26 @@ class NodesApi {
         }
     }
 
-    @Operation(summary = "The nodes, and the orders about them")
+    @Operation(summary = "Lists the nodes and membership changes")
     @GetMapping
     Nodes.Overview overview() {
         return engine.nodes().overview(SignedIn.actor());
     }
 
-    @Operation(summary = "Proposes a change of the nodes")
+    @Operation(summary = "Proposes a membership change")
     @PostMapping("/orders")
     Map<String, String> propose(@RequestBody Changes order) {
         return Map.of("number", engine.nodes().propose(SignedIn.actor(), order.changes()));
     }
 
-    @Operation(summary = "Confirms it, as a second administrator")
+    @Operation(summary = "Confirms a membership change as the second administrator")
     @PostMapping("/orders/{number}/confirm")
     Map<String, String> confirm(@PathVariable String number, @RequestBody Changes read) {
         engine.nodes().confirm(SignedIn.actor(), number, read.changes());
         return Map.of("number", number);
     }
 
-    @Operation(summary = "Declines it")
+    @Operation(summary = "Declines a membership change")
     @PostMapping("/orders/{number}/decline")
     Map<String, String> decline(@PathVariable String number) {
         engine.nodes().decline(SignedIn.actor(), number);

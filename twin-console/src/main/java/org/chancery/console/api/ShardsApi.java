@@ -49,7 +49,7 @@ class ShardsApi {
     }
 
     /** Adds one, for good. Repeating it changes nothing. */
-    @Operation(summary = "Adds a shard, for good")
+    @Operation(summary = "Adds a shard permanently")
     @PostMapping
     Wanted add(@RequestBody Wanted shard) {
         shards.add(SignedIn.actor(), shard.name(), Set.copyOf(shard.jurisdictions()));

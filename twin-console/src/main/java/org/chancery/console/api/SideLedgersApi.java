@@ -88,7 +88,7 @@ class SideLedgersApi {
                 .body(problem);
     }
 
-    @Operation(summary = "The ledgers beside the main one")
+    @Operation(summary = "Lists the side ledgers")
     @GetMapping("/api/ledgers")
     List<Side> all() {
         return sides().all().entrySet().stream()

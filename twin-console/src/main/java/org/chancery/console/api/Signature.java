@@ -79,7 +79,7 @@ record Signature(HandlerMethod handler, Components components) {
                 .addApiResponse(
                         "200",
                         new ApiResponse()
-                                .description("The answer")
+                                .description("OK")
                                 .content(content(type, written ? Object.class : answer)));
     }
 

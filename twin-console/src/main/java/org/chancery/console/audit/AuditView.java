@@ -114,7 +114,7 @@ public class AuditView extends Screen implements BeforeEnterObserver {
                 }
             });
         } catch (UIDetachedException left) {
-            LOG.debug("the audit ended after its screen was left", left);
+            LOG.debug("The audit finished after its view was closed", left);
         }
     }
 

@@ -23,11 +23,11 @@ public class IntakeMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        gauge(registry, "taking", "1 while this node takes messages", standing -> standing.taking() ? 1 : 0);
+        gauge(registry, "taking", "1 while this node accepts messages", standing -> standing.taking() ? 1 : 0);
         gauge(registry, "waiting", "Messages that are not committed yet", Standing::waiting);
-        gauge(registry, "room", "When so many wait, devices are held back", Standing::room);
+        gauge(registry, "room", "Queue size at which backpressure is applied to devices", Standing::room);
         counter(registry, "readings", "Readings committed", Standing::readings);
-        counter(registry, "faults", "Messages that were lost, refused or of a shifted clock", Standing::faults);
+        counter(registry, "faults", "Messages that were lost, rejected or affected by clock skew", Standing::faults);
     }
 
     private void gauge(MeterRegistry registry, String name, String meaning, ToDoubleFunction<Standing> value) {

@@ -75,7 +75,7 @@ final class Typefaces implements Closeable {
             }
             LOG.warn("{} has no Chinese characters with TrueType outlines", file);
         } catch (IOException e) {
-            LOG.warn("{} is no TrueType font: {}", file, e.getMessage());
+            LOG.warn("{} is not a TrueType font: {}", file, e.getMessage());
         }
         return Optional.empty();
     }

@@ -55,9 +55,9 @@ public final class StaffRoll implements AutoCloseable {
                 told.addAll(some);
             }
         } catch (EngineException e) { // why nothing can be recorded, the node says itself
-            LOG.debug("The staff is enrolled later", e);
+            LOG.debug("Staff enrolment postponed", e);
         } catch (RuntimeException e) { // or no further round would follow
-            LOG.warn("The staff could not be enrolled; it is tried again", e);
+            LOG.warn("Failed to enrol staff; will retry", e);
         }
     }
 

@@ -113,7 +113,7 @@ final class TextLines {
         try {
             one.load(new StringReader(written));
         } catch (IOException e) {
-            throw new UncheckedIOException("memory is always readable", e);
+            throw new UncheckedIOException("reading from memory cannot fail", e);
         }
         return one.stringPropertyNames().stream().findFirst().map(key -> Map.entry(key, one.getProperty(key)));
     }

@@ -45,7 +45,7 @@ class TurnedAway implements VaadinServiceInitListener {
         try {
             engine.workbench().enactments().refused(actor, Enactments.Way.SCREEN);
         } catch (EngineException unrecorded) { // the refusal stands
-            LOG.warn("A refused visit to the workbench could not be recorded: {}", unrecorded.toString());
+            LOG.warn("Failed to record a denied workbench access: {}", unrecorded.toString());
         }
     }
 }

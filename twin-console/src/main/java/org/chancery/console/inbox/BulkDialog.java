@@ -197,7 +197,7 @@ class BulkDialog extends HtmlContainer {
         } catch (EngineException halt) {
             return Optional.of(halt);
         } catch (RuntimeException e) { // or the bar would stand still for ever
-            return Optional.of(new EngineException.Failed("a bulk act", e));
+            return Optional.of(new EngineException.Failed("a bulk action", e));
         }
     }
 

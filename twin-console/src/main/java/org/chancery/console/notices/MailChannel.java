@@ -81,7 +81,7 @@ public final class MailChannel implements NoticeChannel {
         try {
             return new Conversation().deliver(to.address(), mail.get());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            LOG.warn("A notice could not set out: {}", e.getClass().getSimpleName());
+            LOG.warn("Failed to prepare a notification: {}", e.getClass().getSimpleName());
             return Outcome.NOT_NOW;
         }
     }
@@ -241,7 +241,7 @@ public final class MailChannel implements NoticeChannel {
                 default -> textBegun ? Outcome.UNKNOWN : Outcome.NOT_NOW;
             };
             // What a server says quotes the address.
-            LOG.warn("A notice did not reach {}: {}, {}, last reply {}", settings.host(), outcome, how, reply);
+            LOG.warn("Failed to deliver a notification to {}: {}, {}, last reply {}", settings.host(), outcome, how, reply);
             return outcome;
         }
     }

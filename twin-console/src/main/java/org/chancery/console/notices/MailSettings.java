@@ -35,13 +35,13 @@ public record MailSettings(
 
     public MailSettings {
         if (!host.isEmpty() && !from.contains("@")) {
-            throw new IllegalArgumentException("chancery.mail.from must be the address from which notices are sent");
+            throw new IllegalArgumentException("chancery.mail.from must be the sender address for notifications");
         }
         if (user.isEmpty() != passwordFile.isEmpty()) {
-            throw new IllegalArgumentException("chancery.mail.user and chancery.mail.password-file go together");
+            throw new IllegalArgumentException("chancery.mail.user and chancery.mail.password-file must be set together");
         }
         if (!user.isEmpty() && security == Security.NONE) {
-            throw new IllegalArgumentException("chancery.mail.security is none: no password is sent in clear");
+            throw new IllegalArgumentException("chancery.mail.security is none: a password cannot be sent unencrypted");
         }
     }
 

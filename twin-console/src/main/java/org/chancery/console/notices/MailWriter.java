@@ -44,7 +44,7 @@ final class MailWriter {
             this.sender = from.strip();
         }
         if (!isMailbox(sender)) {
-            throw new IllegalArgumentException("chancery.mail.from is no address: " + from);
+            throw new IllegalArgumentException("chancery.mail.from is not a valid address: " + from);
         }
     }
 
@@ -68,7 +68,7 @@ final class MailWriter {
      */
     String write(String id, String to, Instant at, Locale language, String subject, String text) {
         if (!ID.matcher(id).matches() || !isRecipient(to)) {
-            throw new IllegalArgumentException("id or recipient cannot stand in a header");
+            throw new IllegalArgumentException("the id or recipient is not valid in a header");
         }
         byte[] body = utf8(text.replaceAll("\\R", CRLF));
         List<String> lines = List.of(

@@ -34,8 +34,8 @@ class CommitMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        Timer whole = timer("chancery.commit", "A commit, from the call until the change is visible", registry);
-        Timer quorum = timer("chancery.commit.quorum", "Of it, waiting for the ledger's quorum", registry);
+        Timer whole = timer("chancery.commit", "Commit latency, from the call until the change is visible", registry);
+        Timer quorum = timer("chancery.commit.quorum", "Part of the commit latency spent waiting for the ledger's quorum", registry);
         REASONS.forEach(reason -> refused(reason, registry));
         engine.onCommit(commit -> note(commit, whole, quorum, registry));
     }
@@ -58,7 +58,7 @@ class CommitMetrics implements MeterBinder {
 
     private static Counter refused(String reason, MeterRegistry registry) {
         return Counter.builder(REFUSED)
-                .description("Commits that this node's gate refused, by the code of the refusal")
+                .description("Commits rejected by this node's commit gate, by error code")
                 .tag("reason", reason)
                 .register(registry);
     }

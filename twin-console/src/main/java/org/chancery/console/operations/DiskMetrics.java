@@ -19,11 +19,11 @@ public class DiskMetrics implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("chancery.disk.free", disk, DiskSpace::free)
-                .description("What may still be written on the fullest disk")
+                .description("Free space on the fullest disk")
                 .baseUnit("bytes")
                 .register(registry);
         Gauge.builder("chancery.disk.floor", disk, DiskSpace::floor)
-                .description("Below it nothing new is recorded")
+                .description("Free space below which writes stop")
                 .baseUnit("bytes")
                 .register(registry);
     }

@@ -36,7 +36,7 @@ class NodeMetrics implements MeterBinder {
     public void bindTo(MeterRegistry registry) {
         for (Availability state : Availability.values()) {
             Gauge.builder("chancery.availability", engine, node -> truth(node.availability() == state))
-                    .description("1 for the state in which the node is, 0 for the others")
+                    .description("1 for the node's current state, 0 for the others")
                     .tag("state", state.name())
                     .tags(shard)
                     .register(registry);
@@ -44,25 +44,25 @@ class NodeMetrics implements MeterBinder {
         figure(
                 "chancery.leader",
                 "",
-                "1 if this node executes what is changed",
+                "1 if this node is the leader and executes commands",
                 registry,
                 node -> truth(EXECUTES.contains(node.availability())));
         figure(
                 "chancery.term",
                 "",
-                "Term of leadership in the ledger's group",
+                "Current term of the ledger's Raft group",
                 registry,
                 node -> node.ledger().status().term());
         figure(
                 "chancery.quorum",
                 "",
-                "1 if a majority answers for the ledger",
+                "1 if the ledger has a quorum",
                 registry,
                 node -> truth(node.ledger().status().quorum()));
         figure(
                 "chancery.person.keys.quorum",
                 "",
-                "1 if a majority answers for the keys of persons",
+                "1 if the subject key store has a quorum",
                 registry,
                 node -> truth(node.ledger().status().personKeys()));
         figure(
@@ -74,13 +74,13 @@ class NodeMetrics implements MeterBinder {
         figure(
                 "chancery.replay.lag",
                 "leaves",
-                "Leaves that the node's state does not show yet",
+                "Leaves not yet applied to this node's state",
                 registry,
                 node -> node.replayLag());
         figure(
                 "chancery.differing.rows",
                 "",
-                "Rows of the database that are not what the ledger says",
+                "Database rows that differ from the ledger",
                 registry,
                 node -> node.integrity().status().differing());
         figure(
@@ -94,7 +94,7 @@ class NodeMetrics implements MeterBinder {
         figure(
                 "chancery.comparison.age",
                 "seconds",
-                "Since every row was compared with the ledger last, or the node started",
+                "Time since the last full comparison with the ledger, or since start-up",
                 registry,
                 node -> node.integrity().status().unchecked().toMillis() / 1000.0);
         figure("chancery.cases.open", "", "Cases that have not ended", registry, node -> counted(Workload::openCases));
@@ -107,7 +107,7 @@ class NodeMetrics implements MeterBinder {
         figure(
                 "chancery.incidents",
                 "",
-                "Steps that failed for good and wait for somebody",
+                "Steps that failed permanently and need an operator",
                 registry,
                 node -> counted(Workload::incidents));
     }

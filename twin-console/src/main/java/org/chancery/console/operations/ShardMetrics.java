@@ -61,7 +61,7 @@ class ShardMetrics implements MeterBinder, AutoCloseable {
             new WitnessMetrics(engine, label, clock).bindTo(registry);
             bound.add(shard.name());
         } catch (LedgerException away) { // the next round must take place
-            LOG.debug("The witnesses of the shard {} have no figures yet", shard.name(), away);
+            LOG.debug("Witness metrics for shard {} are not available yet", shard.name(), away);
         }
     }
 

@@ -40,9 +40,9 @@ class WitnessMetrics implements MeterBinder {
         for (WitnessStatus witness : ledger.witnesses().status()) {
             String name = witness.name();
             lag("chancery.cosign.lag", "not yet cosigned by this witness", name, this::cosigned, registry);
-            lag("chancery.conformance.lag", "not yet judged by this witness", name, this::judged, registry);
+            lag("chancery.conformance.lag", "not yet checked by this witness", name, this::judged, registry);
             figure("chancery.deviations", "", "Deviations that this witness lists", name, registry, this::deviations);
-            figure("chancery.split.views", "", "Times it caught the log lying", name, registry, this::splitViews);
+            figure("chancery.split.views", "", "Split views of the log detected by this witness", name, registry, this::splitViews);
         }
     }
 

@@ -30,7 +30,7 @@ public enum BundledScripts {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(route.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

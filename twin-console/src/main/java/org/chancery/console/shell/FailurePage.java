@@ -45,7 +45,7 @@ public class FailurePage extends Div implements HasErrorParameter<Exception>, Ha
                     new Paragraph(home));
             return status(refusal);
         }
-        LOG.error("cannot show {}", event.getLocation().getPath(), parameter.getException());
+        LOG.error("Failed to render {}", event.getLocation().getPath(), parameter.getException());
         add(
                 new H1(getTranslation("failure.title")),
                 new Paragraph(getTranslation("failure.text")),

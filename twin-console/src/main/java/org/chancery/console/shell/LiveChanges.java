@@ -173,7 +173,7 @@ public final class LiveChanges implements AutoCloseable, ApplicationListener<Con
         try {
             compare();
         } catch (RuntimeException e) { // thrown on, it would end the watching for good
-            LOG.debug("How the shards stand is read again in a moment", e);
+            LOG.debug("Failed to read the shard status; will retry", e);
         }
     }
 

@@ -28,7 +28,7 @@ public final class Refusals {
     public Notice notice(EngineException told, Locale locale) {
         EngineException refusal = cause(told);
         if (refusal instanceof EngineException.Failed) {
-            LOG.error("an act failed inside the engine", refusal); // the screen names no cause, so the operator must
+            LOG.error("A command failed inside the engine", refusal); // the screen names no cause, so the operator must
         }
         return new Notice(Notice.Kind.PROBLEM, title(refusal, locale), text(refusal, locale));
     }

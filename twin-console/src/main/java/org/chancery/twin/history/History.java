@@ -91,7 +91,7 @@ public final class History implements AutoCloseable {
                 database.script(TABLES + "pragma user_version = " + LAYOUT);
                 database.commit();
             } else if (layout != LAYOUT) {
-                throw new Damaged(new IllegalStateException("it was written by another version"));
+                throw new Damaged(new IllegalStateException("the history file was written by another version"));
             }
         } catch (RuntimeException e) {
             database.close();

@@ -111,7 +111,7 @@ final class Readings {
     private static List<Placed> read(Series series, ResultSet row) throws SQLException {
         byte[] packed = row.getBytes(2);
         if (Run.checksum(packed) != row.getInt(1)) {
-            throw new IllegalArgumentException("a run of readings has another checksum");
+            throw new IllegalArgumentException("a chunk of readings does not match its checksum");
         }
         return Run.read(series, packed);
     }

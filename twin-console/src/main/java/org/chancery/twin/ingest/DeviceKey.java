@@ -31,7 +31,7 @@ public final class DeviceKey {
         try {
             mac.init(key);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HMAC takes every key", e);
+            throw new IllegalStateException("HMAC rejected the key", e);
         }
         return HexFormat.of().formatHex(mac.doFinal(text.getBytes(UTF_8)));
     }
@@ -45,7 +45,7 @@ public final class DeviceKey {
         try {
             return Mac.getInstance(HMAC);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA-256", e);
+            throw new IllegalStateException("HMAC-SHA-256 is not available", e);
         }
     }
 }

@@ -134,7 +134,7 @@ final class EmbeddedBroker implements Broker {
         try {
             return new URI("mqtts", null, host, bound.getPort(), null, null, null);
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("it listens at " + host, e);
+            throw new IllegalStateException("invalid broker host: " + host, e);
         }
     }
 

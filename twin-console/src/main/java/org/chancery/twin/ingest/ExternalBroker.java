@@ -61,7 +61,7 @@ final class ExternalBroker implements Broker {
         try {
             return Files.readString(config.passwordFile()).lines().findFirst().orElse("");
         } catch (IOException e) {
-            throw new IllegalStateException("the broker's password cannot be read from " + config.passwordFile(), e);
+            throw new IllegalStateException("cannot read the broker password from " + config.passwordFile(), e);
         }
     }
 
@@ -102,9 +102,9 @@ final class ExternalBroker implements Broker {
 
     private void tell(Throwable failure) {
         if (failure == null) {
-            LOG.info("Readings are taken from the broker as {}", dial);
+            LOG.info("Receiving readings from the broker as {}", dial);
         } else if (!complained) {
-            LOG.warn("The broker does not take {}; it is asked again every second: {}", dial, failure.toString());
+            LOG.warn("Cannot connect to the broker as {}; retrying every second: {}", dial, failure.toString());
         }
         complained = failure != null;
     }

@@ -59,7 +59,7 @@ final class Gateway implements Uplink {
     public synchronized void report(List<Report> reports) {
         for (Report report : reports) {
             if (!keys.containsKey(report.device())) {
-                throw new IllegalArgumentException(report.device() + " is no device of the gateway " + name);
+                throw new IllegalArgumentException(report.device() + " does not belong to gateway " + name);
             }
         }
         send(reports.stream().map(this::next).toList());

@@ -67,7 +67,7 @@ final class Obedience {
             Map<String, Object> content = order.content().orElseThrow();
             return actuator.apply(order.device(), (String) content.get("attribute"), (String) content.get("value"));
         } catch (RuntimeException e) {
-            LOG.warn("An order to {} could not be carried out", order.device(), e);
+            LOG.warn("Failed to apply a command to {}", order.device(), e);
             return Optional.of("failed");
         }
     }

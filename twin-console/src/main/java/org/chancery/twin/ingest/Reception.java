@@ -75,7 +75,7 @@ public final class Reception implements Intake, Commands, AutoCloseable {
     public static Reception open(
             IntakeConfig config, Path folder, Devices devices, Journal journal, Mirror mirror, Clock clock) {
         Reception reception = new Reception(config, folder, devices, journal, mirror, clock);
-        LOG.info("Devices report at {}", reception.broker.address());
+        LOG.info("Receiving device messages at {}", reception.broker.address());
         reception.thread.start();
         return reception;
     }
@@ -115,7 +115,7 @@ public final class Reception implements Intake, Commands, AutoCloseable {
     @Override
     public Order give(String id, String caseNumber, String device, String attribute, String value, Duration patience) {
         if (attribute.length() > LONGEST_WORD || value.length() > LONGEST_WORD) {
-            throw new IllegalArgumentException("an order's attribute and value have at most 200 characters");
+            throw new IllegalArgumentException("a command's attribute and value are limited to 200 characters");
         }
         Wish wish = new Wish(id, caseNumber, device, attribute, value, patience, new CompletableFuture<>());
         wishes.add(wish);
@@ -142,7 +142,7 @@ public final class Reception implements Intake, Commands, AutoCloseable {
                 commit(faults.all(), List.of());
             }
         } catch (InterruptedException | EngineException e) {
-            LOG.info("The intake ends without its last word: {}", e.toString());
+            LOG.info("Ingest stopped without committing its pending faults: {}", e.toString());
         } finally {
             closed = true;
             standDown(new EngineException.NoQuorum(null));
@@ -161,7 +161,7 @@ public final class Reception implements Intake, Commands, AutoCloseable {
             if (!e.toString().equals(lastTrouble)) {
                 lastTrouble = e.toString();
                 LOG.warn(
-                        "The intake stands still, and devices keep what was not acknowledged: {}",
+                        "Ingest is paused; devices keep unacknowledged messages: {}",
                         lastTrouble,
                         e instanceof EngineException ? null : e);
             }

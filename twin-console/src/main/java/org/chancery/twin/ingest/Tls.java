@@ -55,7 +55,7 @@ final class Tls {
                     .build();
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalStateException(
-                    identity.certificate() + " and " + identity.key() + " are no certificate and key (PEM, PKCS#8)", e);
+                    identity.certificate() + " and " + identity.key() + " are not a valid certificate and key (PEM, PKCS#8)", e);
         }
     }
 
@@ -77,7 +77,7 @@ final class Tls {
             factory.init(anchors);
             return factory;
         } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException(file + " holds no certificates in PEM", e);
+            throw new IllegalStateException(file + " contains no PEM certificates", e);
         }
     }
 
@@ -97,7 +97,7 @@ final class Tls {
             write(identity.certificate(), "CERTIFICATE", certificate(pair, host));
             return identity;
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw new IllegalStateException(identity.certificate() + " cannot be made", e);
+            throw new IllegalStateException(identity.certificate() + " cannot be created", e);
         }
     }
 

@@ -63,7 +63,7 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
     public static boolean isOne(Leaf leaf) {
         Matcher told = OF_THE_TWIN.matcher(new String(leaf.publicPart(), StandardCharsets.UTF_8));
         if (told.matches() && Integer.parseInt(told.group(1)) > VERSION) {
-            throw new IllegalStateException("entry " + leaf.index() + " is of a later version: upgrade this node");
+            throw new IllegalStateException("entry " + leaf.index() + " was written by a newer version: upgrade this node");
         }
         return told.matches();
     }

@@ -39,7 +39,7 @@ final class EntityFormat {
             case 'L' -> new Attribute.LanguageProperty(in.map(in::text), more(in));
             case 'G' -> new Attribute.GeoProperty(geometry(in.bytes()), more(in));
             case 'R' -> new Attribute.Relationship(in.list(in::text), more(in));
-            default -> throw new IllegalArgumentException("no such kind of attribute");
+            default -> throw new IllegalArgumentException("unknown attribute type");
         }));
     }
 
@@ -64,7 +64,7 @@ final class EntityFormat {
                         .<Map.Entry<?, ?>>list(
                                 it.entrySet(),
                                 member -> json(out.text((String) member.getKey()), member.getValue(), depth + 1));
-            default -> throw new IllegalArgumentException("JSON has no " + value.getClass());
+            default -> throw new IllegalArgumentException("not a JSON type: " + value.getClass());
         }
     }
 
@@ -81,7 +81,7 @@ final class EntityFormat {
             case 'v' -> in.value();
             case '[' -> in.list(() -> json(in, depth + 1));
             case '{' -> in.map(() -> json(in, depth + 1));
-            default -> throw new IllegalArgumentException("no such kind of value");
+            default -> throw new IllegalArgumentException("unknown value type");
         };
     }
 

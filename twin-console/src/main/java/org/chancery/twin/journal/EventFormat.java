@@ -87,7 +87,7 @@ public final class EventFormat {
             case REMOVED -> new Event.Removed(in.text());
             case KEPT ->
                 new Event.Kept(in.text(), in.text(), in.small() == 0 ? Optional.empty() : Optional.of(in.text()));
-            default -> throw new IllegalArgumentException("no event is of kind " + kind);
+            default -> throw new IllegalArgumentException("unknown event kind " + kind);
         };
     }
 

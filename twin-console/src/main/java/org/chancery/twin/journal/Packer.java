@@ -43,7 +43,7 @@ public final class Packer {
             return number(SEALED).number(it.tenancy()).bytes(it.leaf().bytes()).bytes(it.ciphertext());
         }
         if (!(value instanceof Double number) || !Double.isFinite(number)) {
-            throw new IllegalArgumentException("a reading's value is a finite Double or a String");
+            throw new IllegalArgumentException("a reading's value must be a finite Double or a String");
         }
         for (int places = 0; places < SCALES.length; places++) {
             long digits = Math.round(number * SCALES[places]);

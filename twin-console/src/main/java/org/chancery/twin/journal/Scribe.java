@@ -90,7 +90,7 @@ public final class Scribe implements AutoCloseable {
         for (Event event : events) {
             Written next = Written.of(EventFormat.write(event));
             if (next.bytes().length > Batch.MAX_BYTES) {
-                throw new IllegalArgumentException("an event has at most " + Batch.MAX_BYTES + " bytes");
+                throw new IllegalArgumentException("an event is limited to " + Batch.MAX_BYTES + " bytes");
             }
             if (!fits(open.size() + 1, bytes + next.bytes().length)) {
                 parts.add(new Part(open, bytes, new CompletableFuture<>()));
@@ -111,7 +111,7 @@ public final class Scribe implements AutoCloseable {
     private Committed commit(Part part) {
         synchronized (this) {
             if (closed) {
-                throw noQuorum("the twin has ended");
+                throw noQuorum("the twin is closed");
             }
             waiting.add(part);
             notifyAll();
@@ -163,7 +163,7 @@ public final class Scribe implements AutoCloseable {
     private Committed append(List<Written> events) {
         Lead now = lead.get().filter(any -> !closed).orElseThrow(() -> noQuorum("this node does not lead the twin"));
         if (events.stream().map(Written::event).anyMatch(this::isExposed)) {
-            throw noQuorum("a device turned out to be personal while its reading waited");
+            throw noQuorum("a device was marked personal while its reading was queued");
         }
         Ledger ledger = now.ledger();
         try {

@@ -51,7 +51,7 @@ public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
      */
     public static Reading seal(Reading reported, HouseholdKeys.Key key) {
         if (reported.value() instanceof Sealed || !QUALITIES.contains(reported.quality())) {
-            throw new IllegalArgumentException("a reading is sealed once");
+            throw new IllegalArgumentException("the reading is already encrypted");
         }
         Reading reading = (Reading) EventFormat.read(EventFormat.write(reported)); // as every node will read it
         byte[] nonce = random(NONCE);
@@ -68,7 +68,7 @@ public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
         try {
             cipher(Cipher.ENCRYPT_MODE, key.secret(), nonce).doFinal(plain, 0, plain.length, ciphertext, NONCE);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM is not available", e);
         }
         Sealed value = new Sealed(key.tenancy(), BatchTree.leaf(Batch.measurement(reading), salt), ciphertext);
         boolean rejected = reading.quality().verdict() == Quality.Verdict.REJECT;

@@ -36,7 +36,7 @@ public final class Unpacker {
             }
             return new Unpacker(bytes);
         } catch (IOException e) {
-            throw new IllegalArgumentException("not as it was deflated", e);
+            throw new IllegalArgumentException("corrupt compressed data", e);
         } finally {
             inflater.end();
         }
@@ -107,7 +107,7 @@ public final class Unpacker {
     private int length() {
         int length = small();
         if (length < 0 || length > bytes.length - at) {
-            throw new IllegalArgumentException("it ends early");
+            throw new IllegalArgumentException("unexpected end of data");
         }
         return length;
     }

@@ -75,7 +75,7 @@ final class Attributes {
     /** @param fragment a whole one */
     static Attribute read(String name, Object fragment) {
         Map<String, Object> more = Json.object(fragment, name);
-        require(!isNull(more), name + ": " + Json.NULL + " takes away, and cannot be stored.");
+        require(!isNull(more), name + ": " + Json.NULL + " marks a deletion and cannot be stored.");
         String type = Json.text(more.getOrDefault("type", inferred(more)), "The type of " + name);
         if (OTHER_TYPES.contains(type)) {
             throw Problem.unsupported("A " + type);
@@ -83,7 +83,7 @@ final class Attributes {
         require(!PLACES.contains(name) || type.equals("GeoProperty"), name + " must be a GeoProperty.");
         String holder = holder(type);
         Object content = more.remove(holder);
-        require(content != null, name + " lacks its " + holder + ".");
+        require(content != null, name + " is missing its " + holder + ".");
         more.remove("type");
         more.replaceAll((member, json) -> switch (member) {
             case "observedAt" -> Json.instant(json, member).toString();
@@ -96,7 +96,7 @@ final class Attributes {
             case "GeoProperty" -> new Attribute.GeoProperty(Geometries.read(content), more);
             case "LanguageProperty" -> new Attribute.LanguageProperty(texts(content), more);
             case "Relationship" -> new Attribute.Relationship(objects(content), more);
-            default -> throw Problem.bad(type + " is no type of an attribute.");
+            default -> throw Problem.bad(type + " is not an attribute type.");
         };
     }
 
@@ -124,8 +124,8 @@ final class Attributes {
     private static Map<String, String> texts(Object json) {
         Map<String, String> texts = new LinkedHashMap<>();
         Json.object(json, "languageMap").forEach((tag, text) -> {
-            require(tag.matches("@none|[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8}){0,6}"), tag + " is no language tag.");
-            texts.put(tag, Json.text(text, "A text of languageMap"));
+            require(tag.matches("@none|[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8}){0,6}"), tag + " is not a language tag.");
+            texts.put(tag, Json.text(text, "A languageMap value"));
         });
         require(!texts.isEmpty(), "languageMap must not be empty.");
         return texts;

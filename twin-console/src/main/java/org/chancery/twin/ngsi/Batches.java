@@ -27,7 +27,7 @@ record Batches(Scribe scribe) {
     Response upsert(Call call) {
         call.offers("options");
         Set<String> options = call.choices("options", "replace", "update");
-        Problem.require(options.size() < 2, "options is replace or update, not both.");
+        Problem.require(options.size() < 2, "options must be replace or update, not both.");
         Set<String> created = new LinkedHashSet<>();
         return each(call, created, (draft, json) -> {
             Fragment whole = Fragment.read(json, call);

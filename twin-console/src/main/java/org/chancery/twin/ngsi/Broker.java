@@ -136,7 +136,7 @@ public final class Broker implements Ngsi, AutoCloseable {
     private Optional<Response> here(Errand errand) {
         if (!places.tryAcquire()) {
             return Optional.of(Kind.UNAVAILABLE
-                    .because("Too many are asking at once. Nothing was changed. Try again.")
+                    .because("Too many concurrent requests. Nothing was changed. Try again.")
                     .response());
         }
         try {
@@ -165,13 +165,13 @@ public final class Broker implements Ngsi, AutoCloseable {
             throw Problem.unsupported("This operation");
         }
         if (path.equals("entities") && operations.get("entities/*").containsKey(call.method())) {
-            throw Problem.bad("The address lacks an entity's id.");
+            throw Problem.bad("The URL is missing an entity id.");
         }
         if (methods.isEmpty()) {
-            throw Problem.notFound("such address");
+            throw Problem.notFound("such endpoint");
         }
         Response refusal = Kind.METHOD
-                .because("This address takes " + methods.keySet() + ".")
+                .because("This endpoint allows " + methods.keySet() + ".")
                 .response();
         Map<String, String> headers = new HashMap<>(refusal.headers());
         headers.put("Allow", String.join(", ", methods.keySet()));
@@ -188,18 +188,18 @@ public final class Broker implements Ngsi, AutoCloseable {
     private static Problem problem(RuntimeException cause) {
         return switch (cause) {
             case EngineException.NotPermitted e ->
-                Kind.FORBIDDEN.because("The city is for its operators, analysts, auditors and administrators.");
+                Kind.FORBIDDEN.because("Only city operators, analysts, auditors and administrators have access.");
             case EngineException.NoQuorum e ->
                 Kind.UNAVAILABLE.because("This node does not lead a quorum now. Nothing was changed. Try again.");
             case EngineException.NotCurrent e ->
                 Kind.UNAVAILABLE.because("This node is catching up. Nothing was changed. Try again.");
             case EngineException.DiskFull e ->
-                Kind.UNAVAILABLE.because("The disk is nearly full. Nothing was changed. Tell an administrator.");
+                Kind.UNAVAILABLE.because("The disk is nearly full. Nothing was changed. Contact an administrator.");
             case EngineException.UnknownOutcome e ->
-                Kind.UNKNOWN_OUTCOME.because("Whether it took effect is not known. Look before you repeat it.");
+                Kind.UNKNOWN_OUTCOME.because("The outcome is unknown. Check the current state before you retry.");
             default -> {
-                LOG.error("A request of NGSI-LD failed", cause);
-                yield Kind.INTERNAL.because("It failed inside this node, whose log tells why.");
+                LOG.error("An NGSI-LD request failed", cause);
+                yield Kind.INTERNAL.because("An internal error occurred. See this node's log for details.");
             }
         };
     }

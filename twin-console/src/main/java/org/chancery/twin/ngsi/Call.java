@@ -62,7 +62,7 @@ final class Call {
             }
         }
         if (header("ngsild-tenant").isPresent()) {
-            throw Kind.NO_TENANT.because("There is one city here, and no tenant.");
+            throw Kind.NO_TENANT.because("Tenants are not supported.");
         }
     }
 
@@ -70,7 +70,7 @@ final class Call {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw Kind.INVALID_REQUEST.because("The address is not percent-encoded.");
+            throw Kind.INVALID_REQUEST.because("The URL is not correctly percent-encoded.");
         }
     }
 
@@ -148,7 +148,7 @@ final class Call {
 
     Optional<Integer> number(String name) {
         return parameter(name).map(given -> {
-            require(given.matches("\\d{1,9}"), name + " must be a whole number that is not negative.");
+            require(given.matches("\\d{1,9}"), name + " must be a non-negative integer.");
             return Integer.valueOf(given);
         });
     }
@@ -193,7 +193,7 @@ final class Call {
     private byte[] bytes() {
         boolean patch = method().equals("PATCH") && contentType().equals("application/merge-patch+json");
         if (!patch && Media.called(contentType()).filter(PLAIN::contains).isEmpty()) {
-            throw Kind.MEDIA_TYPE.because("A body is application/json or application/ld+json.");
+            throw Kind.MEDIA_TYPE.because("The body must be application/json or application/ld+json.");
         }
         if (request.body().length > Ngsi.MOST_BYTES) {
             throw Kind.TOO_LARGE.because("A body has at most " + Ngsi.MOST_BYTES + " bytes. Send it in parts.");

@@ -68,7 +68,7 @@ final class Consumption {
 
     private static String geometry(Call call, Media media, Context context) {
         Optional<String> chosen = call.parameter("geometryProperty");
-        Problem.require(chosen.isEmpty() || media == Media.GEO_JSON, "geometryProperty is for application/geo+json.");
+        Problem.require(chosen.isEmpty() || media == Media.GEO_JSON, "geometryProperty requires application/geo+json.");
         return chosen.map(context::stored).orElse(Terms.LOCATION);
     }
 }

@@ -30,14 +30,14 @@ record Context(Map<String, String> terms, Object source) {
 
     /** The stored name of a type or an attribute that the caller names. */
     String stored(String term) {
-        Problem.require(TERM.matcher(term).matches() || Json.isUri(term), term + " is no name (4.6.2).");
+        Problem.require(TERM.matcher(term).matches() || Json.isUri(term), term + " is not a valid name (4.6.2).");
         String iri = expanded(term);
         return STORED.term(iri).orElse(iri);
     }
 
     /** Likewise, where the keywords of an entity are a caller's mistake. */
     String named(String term) {
-        Problem.require(!term.equals("id") && !term.equals("type"), term + " is a keyword, and no name.");
+        Problem.require(!term.equals("id") && !term.equals("type"), term + " is a keyword and cannot be used as a name.");
         return stored(term);
     }
 

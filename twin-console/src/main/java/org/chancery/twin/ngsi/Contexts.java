@@ -65,12 +65,12 @@ final class Contexts {
 
     private static Object at(String address, Mirror mirror) {
         Matcher ours = OURS.matcher(address);
-        require(ours.matches() || Json.isUri(address), "An @context is named by a URI.");
+        require(ours.matches() || Json.isUri(address), "An @context reference must be a URI.");
         return Optional.of(ours)
                 .filter(Matcher::matches)
                 .flatMap(found -> called(found.group(1), mirror))
-                .orElseThrow(() -> Problem.Kind.NO_CONTEXT.because("Nothing is fetched from the network. Give "
-                        + address + " inline, or POST its text to " + Context.PATH + " and name that copy."));
+                .orElseThrow(() -> Problem.Kind.NO_CONTEXT.because("Remote contexts are not fetched. Send "
+                        + address + " inline, or POST its text to " + Context.PATH + " and reference that copy."));
     }
 
     private static Optional<Object> called(String name, Mirror mirror) {
@@ -113,7 +113,7 @@ final class Contexts {
     Response list(Call call) {
         call.offers("details kind");
         String kind = call.parameter("kind").orElse(HOSTED);
-        require(kind.matches("Hosted|Cached|ImplicitlyCreated"), "kind is Hosted, Cached or ImplicitlyCreated.");
+        require(kind.matches("Hosted|Cached|ImplicitlyCreated"), "kind must be Hosted, Cached or ImplicitlyCreated.");
         boolean details = call.flag("details");
         return Call.plain(
                 200,

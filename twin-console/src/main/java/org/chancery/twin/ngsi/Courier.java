@@ -34,13 +34,13 @@ final class Courier implements AutoCloseable {
     Optional<String> deliver(Subscription subscription, List<Object> data, Instant now) {
         Endpoint endpoint = subscription.endpoint();
         if (!endpoint.isAmong(audience.hosts())) {
-            return Optional.of("Its host is not listed in chancery.city.notify-hosts any more.");
+            return Optional.of("The host is no longer listed in chancery.city.notify-hosts.");
         }
         if (audience.accounts()
                 .apply(subscription.owner())
                 .filter(Scribe::isWriter)
                 .isEmpty()) {
-            return Optional.of("Its owner is no city operator or administrator any more.");
+            return Optional.of("The owner is no longer a city operator or administrator.");
         }
         Context context = subscription.shape().context();
         Map<String, Object> notification = Json.of(
@@ -67,7 +67,7 @@ final class Courier implements AutoCloseable {
                 return Optional.empty();
             }
             int status = post(endpoint, headers, Json.write(notification));
-            return status / 100 == 2 ? Optional.empty() : Optional.of("It answered with status " + status + ".");
+            return status / 100 == 2 ? Optional.empty() : Optional.of("The endpoint responded with status " + status + ".");
         } catch (ExecutionException e) {
             return failure(e.getCause());
         } catch (InterruptedException e) {
@@ -79,7 +79,7 @@ final class Courier implements AutoCloseable {
     }
 
     private static Optional<String> failure(Throwable cause) {
-        return Optional.of("It was not delivered (" + cause.getClass().getSimpleName() + ").");
+        return Optional.of("Delivery failed (" + cause.getClass().getSimpleName() + ").");
     }
 
     /** The answer's body is not read. */

@@ -53,10 +53,10 @@ final class Draft {
     void create(Fragment whole) {
         Entity entity = whole.entity(whole.requiredId());
         if (find(entity.id()).isPresent()) {
-            throw Kind.EXISTS.because("There is an entity " + entity.id() + " already.");
+            throw Kind.EXISTS.because("Entity " + entity.id() + " already exists.");
         }
         if (known + changed.size() >= MOST_ENTITIES) {
-            throw Kind.FORBIDDEN.because("The city is full: it has " + MOST_ENTITIES + " entities.");
+            throw Kind.FORBIDDEN.because("The city has reached its limit of " + MOST_ENTITIES + " entities.");
         }
         put(entity, whole.attributes().keySet());
     }
@@ -71,7 +71,7 @@ final class Draft {
         String text = Json.write(json);
         requireRoom(text);
         List<String> violations = shapes.apply(entity);
-        Problem.require(violations.isEmpty(), "The city's shapes refuse it: " + String.join("; ", violations));
+        Problem.require(violations.isEmpty(), "SHACL validation failed: " + String.join("; ", violations));
         change(entity.id(), Optional.of(entity));
         length += text.length();
         add(entity.id(), new Event.Described(entity));
@@ -79,7 +79,7 @@ final class Draft {
 
     void remove(String id) {
         if (entity(id).isPersonal()) { // it could be made again without the mark, and its past would show
-            throw Kind.FORBIDDEN.because(id + " is personal, and is not deleted here.");
+            throw Kind.FORBIDDEN.because(id + " is personal and cannot be deleted through this API.");
         }
         change(id, Optional.empty());
         add(id, new Event.Removed(id));
@@ -88,8 +88,8 @@ final class Draft {
     private void change(String id, Optional<Entity> after) {
         boolean rewires = Wiring.differs(find(id), after);
         if (rewires && !call.actor().is(Actor.Role.ADMINISTRATOR)) {
-            throw Kind.FORBIDDEN.because("Only an administrator adds or deletes devices, roads, corridors, districts"
-                    + " and licences, or changes their links, period, entry, measure or personal. " + id
+            throw Kind.FORBIDDEN.because("Only an administrator can add or delete devices, roads, corridors, districts"
+                    + " and licences, or change their links, period, entry, measure or personal. " + id
                     + " was not changed.");
         }
         if (rewires) {
@@ -104,7 +104,7 @@ final class Draft {
         requireRoom(text);
         if (call.mirror().kept(shelf, key).isEmpty()
                 && call.mirror().kept(shelf).size() >= most) {
-            throw Kind.FORBIDDEN.because("There are " + most + " of these already. Delete one first.");
+            throw Kind.FORBIDDEN.because("The limit of " + most + " has been reached. Delete one first.");
         }
         add(Authors.ofDocument(shelf, key), new Event.Kept(shelf, key, Optional.of(text)));
     }
@@ -123,17 +123,17 @@ final class Draft {
             if (Vocabulary.TYPES.contains(entity.type()) && Vocabulary.LIVE.contains(name)
                     || state.reported(entity.id()).containsKey(name)) {
                 throw Kind.UNSUPPORTED.because(name + " cannot be written here: readings come from their devices over"
-                        + " MQTT, orders from cases. Leave it out.");
+                        + " MQTT, and commands from cases. Leave it out.");
             }
         }
     }
 
     private static void requireSameNature(Entity before, Entity after) {
         if (before.isPersonal() && !after.isPersonal()) {
-            throw Kind.FORBIDDEN.because(before.id() + " is personal, and stays so.");
+            throw Kind.FORBIDDEN.because(before.id() + " is personal and must remain personal.");
         }
         if (!before.type().equals(after.type())) {
-            throw Problem.unsupported("Giving an entity another type");
+            throw Problem.unsupported("Changing an entity's type");
         }
     }
 
@@ -145,7 +145,7 @@ final class Draft {
             if (!entity.isPersonal()
                     && !before.contains(id)
                     && find(id).filter(Entity::isPersonal).isPresent()) {
-                throw Kind.FORBIDDEN.because(id + " is personal, and no neighbour of what is not.");
+                throw Kind.FORBIDDEN.because(id + " is personal and cannot be the neighbour of a non-personal device.");
             }
         }
     }

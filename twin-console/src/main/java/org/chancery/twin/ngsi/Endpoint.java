@@ -25,24 +25,24 @@ record Endpoint(URI uri, Media accept, Map<String, String> headers, int qos, boo
         URI uri = URI.create(Json.uri(members.get("uri"), "endpoint.uri"));
         require(
                 PORTS.containsKey(uri.getScheme()) && uri.getHost() != null && uri.getPort() <= 65_535,
-                "endpoint.uri is http, https, mqtt or mqtts, with a host.");
+                "endpoint.uri must be http, https, mqtt or mqtts, with a host.");
         Map<String, String> headers = pairs(members, "receiverInfo");
         require(
                 headers.keySet().stream().noneMatch(name -> OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT))),
-                "receiverInfo cannot set a header that frames the request.");
+                "receiverInfo cannot set a reserved header.");
         Map<String, String> settings = pairs(members, "notifierInfo");
         Json.object(settings, "notifierInfo", Set.of("MQTT-QoS", "MQTT-Version"));
         String qos = settings.getOrDefault("MQTT-QoS", "0");
         String version = settings.getOrDefault("MQTT-Version", "mqtt5.0");
-        require(qos.matches("[012]"), "MQTT-QoS is 0, 1 or 2.");
-        require(version.equals("mqtt5.0") || version.equals("mqtt3.1.1"), "MQTT-Version is mqtt5.0 or mqtt3.1.1.");
+        require(qos.matches("[012]"), "MQTT-QoS must be 0, 1 or 2.");
+        require(version.equals("mqtt5.0") || version.equals("mqtt3.1.1"), "MQTT-Version must be mqtt5.0 or mqtt3.1.1.");
         Media accept = Media.called(Json.text(members.getOrDefault("accept", Media.JSON.type), "accept"))
-                .orElseThrow(() -> Problem.bad("accept is application/json, ld+json or geo+json."));
+                .orElseThrow(() -> Problem.bad("accept must be application/json, ld+json or geo+json."));
         Endpoint endpoint = new Endpoint(uri, accept, headers, Integer.parseInt(qos), version.equals("mqtt5.0"));
         if (endpoint.isMqtt()) {
-            require(uri.getPath().matches("/[^$+#\\p{Cc}][^+#\\p{Cc}]*"), "The path is a topic without wildcards.");
+            require(uri.getPath().matches("/[^$+#\\p{Cc}][^+#\\p{Cc}]*"), "The path must be a topic without wildcards.");
         } else {
-            require(uri.getUserInfo() == null, "Give credentials as the header Authorization in receiverInfo.");
+            require(uri.getUserInfo() == null, "Put credentials in an Authorization header in receiverInfo.");
         }
         return endpoint;
     }

@@ -21,7 +21,7 @@ record Fragment(
         Context context = call.context(members);
         Optional<String> id = Optional.ofNullable(members.remove("id")).map(it -> Json.uri(it, "An entity's id"));
         Optional<String> type = Optional.ofNullable(members.remove("type")).map(it -> type(it, context));
-        require(members.size() <= MOST_ATTRIBUTES, "At most " + MOST_ATTRIBUTES + " attributes are sent at once.");
+        require(members.size() <= MOST_ATTRIBUTES, "At most " + MOST_ATTRIBUTES + " attributes can be sent at once.");
         Map<String, Map<String, Object>> attributes = new LinkedHashMap<>();
         members.forEach((term, attribute) -> require(
                 attributes.put(Attributes.name(term, context), Attributes.fragment(attribute, context)) == null,
@@ -33,7 +33,7 @@ record Fragment(
     static Fragment ofAttribute(String term, Call call) {
         Map<String, Object> members = Json.object(call.body(), "An attribute");
         Context context = call.context(members);
-        require(!members.isEmpty(), "The body says nothing of the attribute.");
+        require(!members.isEmpty(), "The attribute must not be empty.");
         return new Fragment(
                 Optional.empty(),
                 Optional.empty(),
@@ -50,12 +50,12 @@ record Fragment(
     }
 
     String requiredId() {
-        return id.orElseThrow(() -> Problem.bad("An entity has an id."));
+        return id.orElseThrow(() -> Problem.bad("An entity must have an id."));
     }
 
     /** As a whole entity. */
     Entity entity(String itsId) {
-        return appendedTo(new Entity(itsId, type.orElseThrow(() -> Problem.bad("An entity has a type.")), Map.of()));
+        return appendedTo(new Entity(itsId, type.orElseThrow(() -> Problem.bad("An entity must have a type.")), Map.of()));
     }
 
     /** Without the attributes that the entity has. */
@@ -89,7 +89,7 @@ record Fragment(
             Entity entity,
             boolean deletes,
             BiFunction<Map<String, Object>, Map<String, Object>, Map<String, Object>> joined) {
-        require(id.orElse(entity.id()).equals(entity.id()), "The body's id is not that of the address.");
+        require(id.orElse(entity.id()).equals(entity.id()), "The id in the body does not match the URL.");
         if (!type.orElse(entity.type()).equals(entity.type())) {
             throw Problem.unsupported("An entity with several types");
         }

@@ -50,7 +50,7 @@ record GeoQuery(String property, Predicate<Geometry> relation) {
             case "disjoint" -> target -> target.disjoint(reference);
             case "overlaps" -> target -> target.overlaps(reference);
             default ->
-                throw Problem.bad("georel is near;maxDistance==METRES, near;minDistance==METRES, within, contains,"
+                throw Problem.bad("georel must be near;maxDistance==METRES, near;minDistance==METRES, within, contains,"
                         + " intersects, equals, disjoint or overlaps.");
         };
     }

@@ -39,7 +39,7 @@ final class Geometries {
     static Geometry read(Object json) {
         require(
                 isOne(json),
-                "A geometry's type is one of " + TYPES.stream().sorted().toList() + ".");
+                "A geometry's type must be one of " + TYPES.stream().sorted().toList() + ".");
         Map<String, Object> members = Json.object(json, "a geometry", Set.of("type", "coordinates"));
         Geometry geometry;
         try {
@@ -92,7 +92,7 @@ final class Geometries {
                 && Math.abs(y.doubleValue()) <= 90) {
             return new Coordinate(x.doubleValue(), y.doubleValue());
         }
-        throw Problem.bad("A position is [longitude, latitude] in degrees.");
+        throw Problem.bad("A position must be [longitude, latitude] in degrees.");
     }
 
     static Map<String, Object> json(Geometry geometry) {

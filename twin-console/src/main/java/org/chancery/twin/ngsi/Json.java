@@ -48,14 +48,14 @@ final class Json {
         try {
             return FOREIGN.readValue(json, Object.class);
         } catch (JacksonException e) {
-            throw ifBroken.because("This is not JSON with unique members and at most " + DEEPEST + " levels.");
+            throw ifBroken.because("Expected valid JSON with unique members and at most " + DEEPEST + " levels.");
         }
     }
 
     /** Only what every node reads back from the journal as it was written. */
     static Object plain(Object json) {
         return switch (json) {
-            case null -> throw Problem.bad("null is no value; " + NULL + " takes a member away.");
+            case null -> throw Problem.bad("null is not allowed; " + NULL + " deletes a member.");
             case Map<?, ?> members -> {
                 Map<String, Object> plain = new LinkedHashMap<>();
                 members.forEach((name, value) -> plain.put((String) plain(name), plain(value)));
@@ -65,7 +65,7 @@ final class Json {
             case BigInteger huge -> huge.doubleValue();
             case Double number when number.isInfinite() -> throw Problem.bad("A number is too large.");
             case String text
-            when !StandardCharsets.UTF_8.newEncoder().canEncode(text) -> throw Problem.bad("A text is not Unicode.");
+            when !StandardCharsets.UTF_8.newEncoder().canEncode(text) -> throw Problem.bad("A string is not valid Unicode.");
             default -> json;
         };
     }
@@ -117,7 +117,7 @@ final class Json {
         if (json instanceof List<?> items && !items.isEmpty()) {
             return items;
         }
-        throw Problem.bad(what + " must be an array that is not empty.");
+        throw Problem.bad(what + " must be a non-empty array.");
     }
 
     static List<?> oneOrMore(Object json) {
@@ -128,7 +128,7 @@ final class Json {
         if (json instanceof String text && !text.isEmpty()) {
             return text;
         }
-        throw Problem.bad(what + " must be a text that is not empty.");
+        throw Problem.bad(what + " must be a non-empty string.");
     }
 
     static List<String> texts(Object json, String what) {

@@ -32,7 +32,7 @@ enum Media {
         return offered.stream()
                 .filter(media -> media.weight(ranges) > 0)
                 .reduce((first, next) -> next.weight(ranges) > first.weight(ranges) ? next : first)
-                .orElseThrow(() -> Problem.Kind.NOT_ACCEPTABLE.because("This is offered as "
+                .orElseThrow(() -> Problem.Kind.NOT_ACCEPTABLE.because("The supported media types are "
                         + offered.stream().map(media -> media.type).toList() + "."));
     }
 

@@ -128,9 +128,9 @@ final class Notifier implements AutoCloseable {
                     keepTallies();
                 }
             } catch (Problem | EngineException e) {
-                LOG.debug("Tallies of subscriptions are kept later: {}", e.getMessage());
+                LOG.debug("Subscription statistics will be persisted later: {}", e.getMessage());
             } catch (RuntimeException e) {
-                LOG.error("Subscribers were not told of a change", e);
+                LOG.error("Failed to notify subscribers of a change", e);
                 watches.values().forEach(watch -> watch.outbox().dropped(1));
             }
             if (queue.isEmpty()) {

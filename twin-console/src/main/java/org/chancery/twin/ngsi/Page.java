@@ -26,9 +26,9 @@ record Page<T>(List<T> items, List<String> links, Optional<Integer> count) {
         int limit = call.number("limit").orElse(USUAL);
         int offset = call.number("offset").orElse(0);
         boolean count = call.flag("count");
-        Problem.require(limit > 0 || count, "limit=0 makes sense with count=true only.");
+        Problem.require(limit > 0 || count, "limit=0 requires count=true.");
         if (limit > MOST) {
-            throw Problem.Kind.TOO_MANY.because("A page has at most " + MOST + " results. Follow the link next.");
+            throw Problem.Kind.TOO_MANY.because("A page has at most " + MOST + " results. Follow the 'next' link.");
         }
         List<T> items = new ArrayList<>();
         int found = 0;

@@ -66,7 +66,7 @@ final class Problem extends RuntimeException {
     }
 
     static Problem unsupported(String what) {
-        return Kind.UNSUPPORTED.because(what + " is outside the subset of NGSI-LD that is offered here.");
+        return Kind.UNSUPPORTED.because(what + " is outside the supported subset of NGSI-LD.");
     }
 
     /** @param detail of the {@link Kind#BAD_DATA} that is thrown otherwise */

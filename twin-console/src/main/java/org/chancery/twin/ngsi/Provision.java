@@ -67,7 +67,7 @@ record Provision(Scribe scribe) {
                 .map(Context::iri)
                 .toList();
         List<?> notUpdated = kept.stream()
-                .map(name -> Json.of("attributeName", Context.iri(name), "reason", "It is there already."))
+                .map(name -> Json.of("attributeName", Context.iri(name), "reason", "The attribute already exists."))
                 .toList();
         return Call.plain(207, Json.of("updated", updated, "notUpdated", notUpdated));
     }

@@ -145,7 +145,7 @@ final class QParser {
         if (Json.isUri(bare) || DATE_OR_TIME.matcher(bare).matches()) {
             return bare;
         }
-        return Json.instant(bare).orElseThrow(() -> expected("a number, a time, a URI or a text in quotes"));
+        return Json.instant(bare).orElseThrow(() -> expected("a number, a time, a URI or a quoted string"));
     }
 
     /** In quotes, or up to the next operator that is outside its own parentheses. */

@@ -20,7 +20,7 @@ public final class Regex implements Predicate<String> {
         try {
             pattern = bounded(text).orElseThrow(() -> Problem.Kind.TOO_COMPLEX.because(TOO_COMPLEX));
         } catch (PatternSyntaxException e) {
-            throw Problem.bad("This is no regular expression: " + e.getDescription() + ".");
+            throw Problem.bad("Invalid regular expression: " + e.getDescription() + ".");
         }
     }
 

@@ -63,7 +63,7 @@ final class Relay {
     Optional<Response> take(Errand errand) {
         if (!places.tryAcquire()) {
             return Optional.of(Kind.UNAVAILABLE
-                    .because("Too many are writing. Nothing was changed. Try again.")
+                    .because("Too many concurrent writes. Nothing was changed. Try again.")
                     .response());
         }
         try {
@@ -107,8 +107,8 @@ final class Relay {
             return answer;
         } catch (Exception silent) {
             return Optional.of(Kind.UNKNOWN_OUTCOME
-                    .because("The node that leads did not answer. Whether it took effect is not known. Look before"
-                            + " you repeat it.")
+                    .because("The leader did not respond, so the outcome is unknown. Check the current state before"
+                            + " you retry.")
                     .response());
         }
     }

@@ -36,7 +36,7 @@ record Representation(
             Problem.require(ranges.length() <= 200, "lang is too long.");
             return Locale.LanguageRange.parse(ranges);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw Problem.bad("lang is written like the header Accept-Language.");
+            throw Problem.bad("lang must use the syntax of the Accept-Language header.");
         }
     }
 

@@ -41,7 +41,7 @@ final class Scribe {
     /** Commits what the work has put into the draft, unless it throws. */
     void write(Call call, Consumer<Draft> work) {
         if (!isWriter(call.actor())) {
-            throw Kind.FORBIDDEN.because("Only city operators and administrators write here. Nothing was changed.");
+            throw Kind.FORBIDDEN.because("Only city operators and administrators can write. Nothing was changed.");
         }
         append(() -> {
             Draft draft = new Draft(call, shapes, new Authors(call, node, clock.instant()));
@@ -66,7 +66,7 @@ final class Scribe {
     }
 
     static Problem notLeading() {
-        return Kind.NOT_LEADING.because("No node that runs the city leads a quorum now, as far as this one can tell."
+        return Kind.NOT_LEADING.because("This node currently knows of no leader that runs the city."
                 + " Nothing was changed. Send it again in a few seconds, here or to another node.");
     }
 
@@ -78,6 +78,6 @@ final class Scribe {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw Kind.UNAVAILABLE.because("Too many are writing. Nothing was changed. Try again.");
+        throw Kind.UNAVAILABLE.because("Too many concurrent writes. Nothing was changed. Try again.");
     }
 }

@@ -63,7 +63,7 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
             requireFew(parts);
             require(
                     !selection.contains(";") || parts.stream().allMatch(part -> part.matches("\\([^()]+\\)|[^()]+")),
-                    "A selection of types is written (A;B),C: no 'or' stands within an 'and'.");
+                    "Write a type selection as (A;B),C: 'or' cannot be nested in 'and'.");
             return parts.stream()
                     .map(part -> List.of(part.replaceAll("[()]", "").split(";", -1)))
                     .toList();
@@ -137,7 +137,7 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
     private Selection narrowed(boolean already) {
         require(
                 already || !attributes.isEmpty() || q.isPresent() || geo.isPresent(),
-                "A query names a type, attrs, q or a geoquery, or says local=true.");
+                "A query requires type, attrs, q, a geoquery or local=true.");
         return this;
     }
 

@@ -51,7 +51,7 @@ record Subscription(
                 case "attributeCreated" -> Set.of(ATTRIBUTE_CREATED);
                 case "attributeUpdated" -> Set.of(ATTRIBUTE_UPDATED);
                 case "attributeDeleted" -> Set.of(ATTRIBUTE_DELETED);
-                default -> throw Problem.bad(name + " is no notificationTrigger.");
+                default -> throw Problem.bad(name + " is not a valid notificationTrigger.");
             };
         }
     }
@@ -76,12 +76,12 @@ record Subscription(
         require("Subscription".equals(json.get("type")), "The type must be Subscription.");
         require(
                 json.containsKey("entities") || json.containsKey("watchedAttributes"),
-                "A subscription has entities or watchedAttributes.");
+                "A subscription requires entities or watchedAttributes.");
         require(
                 !json.containsKey("timeInterval")
                         || List.of("watchedAttributes", "throttling", "notificationTrigger").stream()
                                 .noneMatch(json::containsKey),
-                "timeInterval goes without watchedAttributes, throttling and notificationTrigger.");
+                "timeInterval cannot be combined with watchedAttributes, throttling or notificationTrigger.");
         List.of("subscriptionName", "description")
                 .forEach(name -> Json.member(json, name).ifPresent(text -> Json.text(text, name)));
         Map<String, Object> notification = Json.object(
@@ -116,7 +116,7 @@ record Subscription(
         if (format.equals("concise")) {
             throw Problem.unsupported("format concise");
         }
-        require(format.matches("normalized|keyValues|simplified"), "format is normalized or keyValues.");
+        require(format.matches("normalized|keyValues|simplified"), "format must be normalized or keyValues.");
         return new Representation(
                 stored.ofNotifications(),
                 !format.equals("normalized"),
@@ -129,7 +129,7 @@ record Subscription(
             if (given instanceof Number seconds && seconds.doubleValue() >= least && seconds.doubleValue() <= 1e9) {
                 return Duration.ofMillis(Math.round(seconds.doubleValue() * 1000));
             }
-            throw Problem.bad(name + " is a number of seconds, at least " + least + ".");
+            throw Problem.bad(name + " must be a number of seconds, at least " + least + ".");
         });
     }
 

@@ -32,7 +32,7 @@ record Subscriptions(Scribe scribe, Notifier notifier, List<String> hosts, Clock
             Stored blank = new Stored(call.actor().personId(), Map.of(), context, context);
             Stored stored = amended(blank, given, context, call);
             if (call.mirror().kept(Subscription.SHELF, id).isPresent()) {
-                throw Kind.EXISTS.because("There is a subscription " + id + " already.");
+                throw Kind.EXISTS.because("Subscription " + id + " already exists.");
             }
             draft.keep(Subscription.SHELF, id, stored, MOST);
         });
@@ -44,11 +44,11 @@ record Subscriptions(Scribe scribe, Notifier notifier, List<String> hosts, Clock
         String id = id(call);
         Map<String, Object> given = Json.object(call.body(), "A subscription");
         Context context = call.context(given);
-        require(given.getOrDefault("id", id).equals(id), "The body's id is not that of the address.");
+        require(given.getOrDefault("id", id).equals(id), "The id in the body does not match the URL.");
         scribe.write(call, draft -> {
             Stored before = stored(call);
             if (!isOwner(call, before)) {
-                throw Kind.FORBIDDEN.because("Only who made a subscription changes it.");
+                throw Kind.FORBIDDEN.because("Only the owner can change a subscription.");
             }
             draft.keep(Subscription.SHELF, id, amended(before, given, context, call), MOST);
         });
@@ -89,7 +89,7 @@ record Subscriptions(Scribe scribe, Notifier notifier, List<String> hosts, Clock
         String id = id(call);
         scribe.write(call, draft -> {
             if (!isOwner(call, stored(call)) && !call.actor().is(Actor.Role.ADMINISTRATOR)) {
-                throw Kind.FORBIDDEN.because("Who made a subscription ends it, or an administrator.");
+                throw Kind.FORBIDDEN.because("Only the owner or an administrator can delete a subscription.");
             }
             draft.discard(Subscription.SHELF, id);
             draft.discard(Tally.SHELF, id);
@@ -169,7 +169,7 @@ record Subscriptions(Scribe scribe, Notifier notifier, List<String> hosts, Clock
     }
 
     private static Map<String, Object> changed(Object object, String member, UnaryOperator<Object> change) {
-        Map<String, Object> copy = Json.object(object, "What holds " + member);
+        Map<String, Object> copy = Json.object(object, "The parent of " + member);
         copy.computeIfPresent(member, (name, value) -> Json.NULL.equals(value) ? value : change.apply(value));
         return copy;
     }

@@ -16,7 +16,7 @@ record Tally(Map<String, Object> json) {
     static final Tally BLANK = new Tally(Map.of());
 
     static Tally read(Optional<String> text) {
-        return text.map(json -> new Tally(Json.object(Json.read(json, Object.class), "A tally")))
+        return text.map(json -> new Tally(Json.object(Json.read(json, Object.class), "Subscription statistics")))
                 .orElse(BLANK);
     }
 

@@ -46,9 +46,9 @@ final class Temporal {
             throw Problem.unsupported("A timeproperty other than observedAt");
         }
         String relation = String.valueOf(span.getOrDefault("timerel", ""));
-        require(relation.matches("|before|after|between"), "timerel is before, after or between.");
-        require(span.containsKey("timeAt") != relation.isEmpty(), "timerel and timeAt go together.");
-        require(span.containsKey("endTimeAt") == relation.equals("between"), "between and endTimeAt go together.");
+        require(relation.matches("|before|after|between"), "timerel must be before, after or between.");
+        require(span.containsKey("timeAt") != relation.isEmpty(), "timerel and timeAt must be used together.");
+        require(span.containsKey("endTimeAt") == relation.equals("between"), "between and endTimeAt must be used together.");
         from = relation.matches("after|between") ? Json.instant(span.get("timeAt"), "timeAt") : Instant.EPOCH;
         until = switch (relation) {
             case "before" -> Json.instant(span.get("timeAt"), "timeAt");
@@ -90,7 +90,7 @@ final class Temporal {
     }
 
     private static Response found(Call call, Context context, Selection selection, Map<String, Object> span) {
-        require(span.containsKey("timerel"), "A temporal query has timerel and timeAt.");
+        require(span.containsKey("timerel"), "A temporal query requires timerel and timeAt.");
         Temporal temporal = new Temporal(call, context, selection.attributes(), span);
         Page<Entity> page = selection.page(
                 call,
@@ -184,7 +184,7 @@ final class Temporal {
     }
 
     private static Problem tooMany() {
-        return Problem.Kind.TOO_MANY.because("An answer has at most " + MOST_OF_AN_ATTRIBUTE
-                + " readings of an attribute and " + MOST_IN_AN_ANSWER + " in all. Shorten the span, or give lastN.");
+        return Problem.Kind.TOO_MANY.because("A response has at most " + MOST_OF_AN_ATTRIBUTE
+                + " readings of an attribute and " + MOST_IN_AN_ANSWER + " in total. Shorten the time range, or use lastN.");
     }
 }

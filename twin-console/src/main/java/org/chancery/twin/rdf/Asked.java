@@ -26,19 +26,19 @@ record Asked(Query query, Optional<DatasetDescription> dataset) {
 
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final String DIRECT = "application/sparql-query";
-    private static final String READ_ONLY = "This endpoint only reads. Entities are described at /ngsi-ld/v1.";
+    private static final String READ_ONLY = "This endpoint is read-only. Write entities at /ngsi-ld/v1.";
 
     /** @throws Refusal if it is no query operation */
     static Asked by(Sparql.Request request) {
         if (request.body().length + request.parameters().length() > Sparql.LONGEST) {
-            throw new Refusal(413, "A query has " + Sparql.LONGEST + " bytes at most.");
+            throw new Refusal(413, "A query is limited to " + Sparql.LONGEST + " bytes.");
         }
         Map<String, List<String>> parameters = new HashMap<>();
         decode(request.parameters(), parameters);
         switch (request.method()) {
             case "GET", "HEAD" -> {}
             case "POST" -> posted(request, parameters);
-            default -> throw new Refusal(405, "A query comes by GET or POST.");
+            default -> throw new Refusal(405, "Send a query with GET or POST.");
         }
         if (parameters.containsKey("update")) {
             throw new Refusal(400, READ_ONLY);
@@ -64,7 +64,7 @@ record Asked(Query query, Optional<DatasetDescription> dataset) {
                 .replaceAll("[\\s\"]", "")
                 .split(";", -1);
         if (Stream.of(type).anyMatch(part -> part.startsWith("charset=") && !part.equals("charset=utf-8"))) {
-            throw new Refusal(415, "A query is written in UTF-8.");
+            throw new Refusal(415, "A query must be encoded in UTF-8.");
         }
         String body = new String(request.body(), StandardCharsets.UTF_8);
         switch (type[0]) {
@@ -72,7 +72,7 @@ record Asked(Query query, Optional<DatasetDescription> dataset) {
             case DIRECT ->
                 parameters.computeIfAbsent("query", name -> new ArrayList<>()).add(body);
             case "application/sparql-update" -> throw new Refusal(415, READ_ONLY);
-            default -> throw new Refusal(415, "A query is posted as " + DIRECT + " or as " + FORM + ".");
+            default -> throw new Refusal(415, "Post a query as " + DIRECT + " or as " + FORM + ".");
         }
     }
 
@@ -97,7 +97,7 @@ record Asked(Query query, Optional<DatasetDescription> dataset) {
         try {
             return QueryFactory.parse(query, text, Terms.NAMESPACE, Syntax.syntaxSPARQL_11);
         } catch (QueryException e) {
-            throw new Refusal(400, "This is no SPARQL 1.1 query: " + e.getMessage());
+            throw new Refusal(400, "Invalid SPARQL 1.1 query: " + e.getMessage());
         }
     }
 }

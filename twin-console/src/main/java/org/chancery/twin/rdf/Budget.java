@@ -45,7 +45,7 @@ final class Budget {
     void row() {
         goOn();
         if (++rows > ROWS) {
-            throw new Exceeded("The query works through more than " + ROWS + " rows. Narrow it, or use LIMIT.");
+            throw new Exceeded("The query processes more than " + ROWS + " rows. Narrow it, or use LIMIT.");
         }
     }
 
@@ -53,13 +53,13 @@ final class Budget {
         goOn();
         characters += more;
         if (characters > CHARACTERS) {
-            throw new Exceeded("The query makes texts of more than " + CHARACTERS + " characters in all. Narrow it.");
+            throw new Exceeded("The query produces strings of more than " + CHARACTERS + " characters in total. Narrow it.");
         }
     }
 
     static void text(long length) {
         if (length > LONGEST_TEXT) {
-            throw new Exceeded("The query makes a text of more than " + LONGEST_TEXT + " characters.");
+            throw new Exceeded("The query produces a string of more than " + LONGEST_TEXT + " characters.");
         }
     }
 }

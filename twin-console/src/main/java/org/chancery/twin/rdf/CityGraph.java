@@ -141,7 +141,7 @@ public final class CityGraph implements Graph, AutoCloseable {
     @Override
     public List<String> violations(Entity entity) {
         if (!Description.keepsToItself(entity)) {
-            return List.of("An id does not end in :geometry, and no attribute is rdf:type.");
+            return List.of("An id must not end in :geometry, and rdf:type cannot be an attribute.");
         }
         var alone = GraphMemFactory.createDefaultGraph();
         Description.of(entity).forEach(alone::add);

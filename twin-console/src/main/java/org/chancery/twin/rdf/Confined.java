@@ -65,7 +65,7 @@ final class Confined extends OpExecutor {
 
     @Override
     protected QueryIterator execute(OpService service, QueryIterator input) {
-        throw new Budget.Exceeded("SERVICE is not offered: this endpoint asks no other.");
+        throw new Budget.Exceeded("SERVICE is not supported: this endpoint does not query others.");
     }
 
     /** A path is followed to its end before it gives a row, so its steps count as rows. */

@@ -65,11 +65,11 @@ final class Endpoint implements Sparql {
     private Answer inTurn(Asked asked, Lang format) {
         try {
             if (!turns.tryAcquire(Budget.LONGEST_RUN.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new Refusal(503, "Other queries are running. Ask again in a moment.");
+                throw new Refusal(503, "Too many queries are running. Try again shortly.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refusal(503, "This node is stopping. Ask another.");
+            throw new Refusal(503, "This node is stopping. Try another node.");
         }
         try {
             return new Answer(
@@ -103,7 +103,7 @@ final class Endpoint implements Sparql {
         running.constructTriples().forEachRemaining(triple -> {
             graph.add(triple);
             if (graph.size() > MOST_TRIPLES) {
-                throw new Refusal(400, "The result has more than " + MOST_TRIPLES + " triples. Ask for it in parts.");
+                throw new Refusal(400, "The result has more than " + MOST_TRIPLES + " triples. Request it in parts.");
             }
         });
         return graph;
@@ -118,14 +118,14 @@ final class Endpoint implements Sparql {
         return offered.stream()
                 .filter(lang -> best != null && lang.getHeaderString().equals(best.getContentTypeStr()))
                 .findFirst()
-                .orElseThrow(() -> new Refusal(406, "This result comes as " + String.join(", ", types) + "."));
+                .orElseThrow(() -> new Refusal(406, "This result is available as " + String.join(", ", types) + "."));
     }
 
     private static final class Bounded extends ByteArrayOutputStream {
         @Override
         public void write(byte[] bytes, int from, int length) {
             if (count + length > LARGEST_ANSWER) {
-                throw new Refusal(400, "The result is larger than 32 MiB. Ask for it in parts, with LIMIT and OFFSET.");
+                throw new Refusal(400, "The result is larger than 32 MiB. Request it in parts, with LIMIT and OFFSET.");
             }
             super.write(bytes, from, length);
         }

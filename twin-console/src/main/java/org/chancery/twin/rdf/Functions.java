@@ -50,7 +50,7 @@ final class Functions extends FunctionRegistry {
                 try {
                     return NodeValue.booleanReturn(holds.test(geometry(one), geometry(other)));
                 } catch (IllegalArgumentException | TopologyException e) {
-                    throw new ExprEvalException("a collection, or a geometry that is not valid");
+                    throw new ExprEvalException("geometry collections and invalid geometries are not supported");
                 }
             }
         }));
@@ -58,7 +58,7 @@ final class Functions extends FunctionRegistry {
             @Override
             public NodeValue exec(NodeValue one, NodeValue other, NodeValue unit) {
                 if (!unit.asNode().hasURI(Vocabulary.UOM + "metre")) {
-                    throw new ExprEvalException("distances are in uom:metre");
+                    throw new ExprEvalException("the unit must be uom:metre");
                 }
                 return NodeValue.makeDouble(metres(geometry(one), geometry(other)));
             }
@@ -82,14 +82,14 @@ final class Functions extends FunctionRegistry {
         try {
             Geometry read = new WKTReader().read(wkt.asString().replaceFirst("^<[^>]*/CRS84>", ""));
             if (read.isEmpty()) {
-                throw new ExprEvalException("an empty geometry is nowhere");
+                throw new ExprEvalException("the geometry is empty");
             }
             if (read.getNumPoints() > MOST_POSITIONS) {
                 throw new Budget.Exceeded("A geometry has at most " + MOST_POSITIONS + " positions.");
             }
             return read;
         } catch (ParseException | IllegalArgumentException e) {
-            throw new ExprEvalException("no geometry in CRS84");
+            throw new ExprEvalException("not a CRS84 geometry");
         }
     }
 }

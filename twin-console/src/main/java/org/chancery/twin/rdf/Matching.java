@@ -63,7 +63,7 @@ final class Matching extends ExprFunctionN {
             return Regex.bounded(modes.isEmpty() ? text : "(?" + modes + ")" + text)
                     .orElseThrow(() -> new Budget.Exceeded(Regex.TOO_COMPLEX));
         } catch (PatternSyntaxException e) {
-            throw new Budget.Exceeded("This is no regular expression of RE2: " + e.getDescription() + ".");
+            throw new Budget.Exceeded("Invalid RE2 regular expression: " + e.getDescription() + ".");
         }
     }
 
@@ -80,7 +80,7 @@ final class Matching extends ExprFunctionN {
                 }
             }
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
-            throw new ExprEvalException("the replacement names no group");
+            throw new ExprEvalException("the replacement refers to an unknown group");
         }
         return matcher.appendTail(made).toString();
     }

@@ -118,7 +118,7 @@ final class Metering extends ExprTransformCopy {
         @Override
         public NodeValue eval(NodeValue value) {
             if (value.isDecimal() && digits(value.getDecimal()) > MOST_DIGITS) {
-                throw new Budget.Exceeded("The query makes a number of more than " + MOST_DIGITS + " digits.");
+                throw new Budget.Exceeded("The query produces a number of more than " + MOST_DIGITS + " digits.");
             }
             int length =
                     value.isNumber() || value.isBoolean() ? 1 : value.asString().length();

@@ -77,7 +77,7 @@ public final class Registrar implements AutoCloseable {
                 from = page.getLast().at();
             }
         } catch (RuntimeException notNow) {
-            LOG.warn("What cases have granted is not shown in the city yet: {}", notNow.toString());
+            LOG.warn("Granted cases could not be imported into the twin yet: {}", notNow.toString());
         }
     }
 

@@ -26,7 +26,7 @@ public final class DryWatch {
             Instant start) {
         Tables tables = Tables.NONE.again(decide, true);
         if (!tables.troubles().isEmpty()) {
-            throw new IllegalArgumentException("tables cannot be used: " + tables.troubles());
+            throw new IllegalArgumentException("invalid rule tables: " + tables.troubles());
         }
         Map<String, Entity> byId = new HashMap<>();
         city.forEach(entity -> byId.put(entity.id(), entity));

@@ -160,11 +160,11 @@ final class Herald {
                 work.run();
             } catch (EngineException.AlreadyDone | EngineException.NotCurrent | EngineException.NoQuorum notNow) {
                 resting.put(key, System.nanoTime());
-                LOG.debug("An alert of {} is seen to again", key.rule(), notNow);
+                LOG.debug("Retrying an alert for rule {}", key.rule(), notNow);
             } catch (RuntimeException e) {
                 resting.put(key, System.nanoTime());
-                LOG.error("An alert of {} or its case is held up, and tried again: {}", key.rule(), e.toString());
-                LOG.debug("It failed here", e);
+                LOG.error("Failed to update an alert or case for rule {}; will retry: {}", key.rule(), e.toString());
+                LOG.debug("Stack trace of the failure", e);
             } finally {
                 underWay.remove(key);
                 again.run();

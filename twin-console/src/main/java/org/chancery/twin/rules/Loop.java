@@ -45,10 +45,10 @@ final class Loop {
             step.run();
             return true;
         } catch (EngineException.NotCurrent | EngineException.NoQuorum notNow) {
-            LOG.debug("The watch waits for the engine", notNow);
+            LOG.debug("Alert evaluation is waiting for the engine", notNow);
         } catch (RuntimeException e) { // or the city would go unwatched
             if (!threads.isShutdown()) {
-                LOG.error("A step of the watch failed; it is tried again", e);
+                LOG.error("An alert evaluation step failed; retrying", e);
             }
         }
         return false;

@@ -34,7 +34,7 @@ record Row(
                 .orElseThrow(() -> new IllegalArgumentException("this table has no rule " + cells.get("rule")));
         String attribute = rule.attributes().isEmpty() ? "" : cell(cells, "attribute", String.class);
         if (!rule.attributes().isEmpty() && !rule.attributes().contains(attribute)) {
-            throw new IllegalArgumentException("attribute is one of " + rule.attributes());
+            throw new IllegalArgumentException("attribute must be one of " + rule.attributes());
         }
         boolean devices = service == Service.IOT;
         return new Row(
@@ -70,14 +70,14 @@ record Row(
     private static int whole(Map<String, Object> cells, String name, int least, int most) {
         double number = cell(cells, name, Number.class).doubleValue();
         if (number != Math.rint(number) || number < least || number > most) {
-            throw new IllegalArgumentException(name + " is a whole number from " + least + " to " + most);
+            throw new IllegalArgumentException(name + " must be a whole number from " + least + " to " + most);
         }
         return (int) number;
     }
 
     private static <T> T cell(Map<String, Object> cells, String name, Class<T> type) {
         if (!type.isInstance(cells.get(name))) {
-            throw new IllegalArgumentException(name + " is missing, or no " + type.getSimpleName());
+            throw new IllegalArgumentException(name + " is missing or not a " + type.getSimpleName());
         }
         return type.cast(cells.get(name));
     }

@@ -111,8 +111,8 @@ public final class Watch implements AutoCloseable {
             complained = System.nanoTime();
             tables.troubles()
                     .forEach((decision, why) -> LOG.error(
-                            "The decision {} cannot be used ({}). Until it is mended in the workbench its last good"
-                                    + " version holds; if this node has read none, its rules are not watched.",
+                            "The decision {} cannot be used ({}). Until it is fixed in the workbench, its last valid"
+                                    + " version applies; if this node has loaded none, its rules are not evaluated.",
                             decision,
                             why));
         }
@@ -122,7 +122,7 @@ public final class Watch implements AutoCloseable {
     private void hear(List<Event> events) {
         if (listening && waiting.get() > MOST_WAITING) {
             listening = false;
-            LOG.warn("The watch has fallen behind; it begins anew from the mirror");
+            LOG.warn("Alert evaluation has fallen behind; restarting from the read model");
         }
         if (listening) {
             waiting.addAndGet(events.size());

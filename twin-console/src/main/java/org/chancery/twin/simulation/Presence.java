@@ -64,8 +64,8 @@ public final class Presence implements AutoCloseable {
         Presence presence = new Presence(simulation, journal, mirror, intake);
         if (simulation.setup.live()) {
             if (simulation.source() == Forecasts.Source.RECORDING) {
-                LOG.info("SUMO is not installed, so the city's traffic is a recording that no order changes."
-                        + " Install it (Debian: apt install sumo) and start again to have it simulated");
+                LOG.info("SUMO is not installed, so the city's traffic is a recording that commands cannot change."
+                        + " To simulate it, install SUMO (Debian: apt install sumo) and restart");
             }
             Thread.ofPlatform().name("city").daemon().start(presence::live);
         }
@@ -156,12 +156,12 @@ public final class Presence implements AutoCloseable {
                 step();
                 pause = SECOND;
             } catch (EngineException.NoQuorum e) {
-                LOG.debug("The simulated city waits for a quorum", e);
+                LOG.debug("The simulated city is waiting for a quorum", e);
             } catch (RuntimeException e) {
                 pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
                 if (!isClosed()) {
                     LOG.warn(
-                            "The simulated city has stopped: {}. What it has reported is kept; it is started anew in {} s",
+                            "The simulated city has stopped: {}. Its readings are kept; restarting in {} s",
                             e.getMessage(),
                             pause.toSeconds());
                 }

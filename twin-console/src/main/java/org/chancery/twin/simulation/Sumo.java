@@ -46,7 +46,7 @@ public final class Sumo {
         Process process = launch("netconvert", folder, options, log);
         try {
             if (!hasEnded(process, TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS)) || process.exitValue() != 0) {
-                throw new IOException("netconvert did not make the town's network: " + Files.readString(log));
+                throw new IOException("netconvert failed to build the network: " + Files.readString(log));
             }
         } finally {
             end(process);
@@ -99,7 +99,7 @@ public final class Sumo {
             return process.waitFor(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("Nobody waits for SUMO any longer", e);
+            throw new IOException("Interrupted while waiting for SUMO", e);
         }
     }
 
@@ -129,7 +129,7 @@ public final class Sumo {
             } catch (UncheckedIOException e) {
                 end(process); // what it would answer next may be the answer to this
                 throw new UncheckedIOException(
-                        "SUMO has failed (" + e.getCause() + "); its own words are in " + log, e.getCause());
+                        "SUMO has failed (" + e.getCause() + "); see its log in " + log, e.getCause());
             }
         }
 

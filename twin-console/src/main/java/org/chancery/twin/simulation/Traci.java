@@ -105,7 +105,7 @@ final class Traci {
             socket.getOutputStream().write(message(commands));
             int length = in.readInt();
             if (length < Integer.BYTES || length > LONGEST_MESSAGE) {
-                throw new IOException("An answer of " + length + " bytes is none of SUMO's");
+                throw new IOException("Invalid SUMO response length: " + length + " bytes");
             }
             byte[] body = new byte[length - Integer.BYTES];
             in.readFully(body);
@@ -184,7 +184,7 @@ final class Traci {
         int status = answer.get();
         String why = readText(answer);
         if (status != 0) {
-            throw new IOException("SUMO refused a command: " + why);
+            throw new IOException("SUMO rejected a command: " + why);
         }
         if (command.isQuestion()) {
             skipHead(answer);
@@ -215,7 +215,7 @@ final class Traci {
                 }
                 yield texts;
             }
-            default -> throw new IOException("SUMO answered with a value of the unknown type " + type);
+            default -> throw new IOException("SUMO returned a value of unknown type " + type);
         };
     }
 

@@ -44,7 +44,7 @@ final class WhatIf implements AutoCloseable {
         int seconds = Math.clamp(horizon.toSeconds(), SHORTEST, LONGEST);
         try {
             if (!turn.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("No forecast was made: too many are asked for at once");
+                LOG.warn("Forecast skipped: too many concurrent requests");
                 return List.of();
             }
             try {
@@ -57,7 +57,7 @@ final class WhatIf implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | UncheckedIOException e) {
             if (!closed) {
-                LOG.warn("No forecast was made: {}", e.getMessage());
+                LOG.warn("Forecast failed: {}", e.getMessage());
             }
         }
         return List.of();
@@ -85,7 +85,7 @@ final class WhatIf implements AutoCloseable {
             run.set(settings);
             for (int i = 0; i < seconds; i++) {
                 if (closed || Thread.interrupted()) {
-                    throw new InterruptedException("Nobody waits for it any longer");
+                    throw new InterruptedException("The forecast was cancelled");
                 }
                 run.step();
             }

@@ -61,7 +61,7 @@ final class Fold {
 
     static Fold anew(Path folder, int chapterEvents, History.Damaged why) {
         LOG.warn(
-                "The city's history in {} is made anew from the ledger; nothing is lost. {}", folder, why.getMessage());
+                "Rebuilding the city's history in {} from the ledger; nothing is lost. {}", folder, why.getMessage());
         History.delete(folder);
         return new Fold(new History(folder), chapterEvents);
     }
@@ -134,8 +134,8 @@ final class Fold {
         Optional<Batch> batch = Batch.open(leaf, ledger.cipher()).filter(opened -> opened.isToldBy(leaf));
         if (batch.isEmpty()) {
             LOG.error(
-                    "FALSE BATCH: entry {} of the city's journal, of term {}, seals other events than it commits to."
-                            + " No node shows them. Find out who led that term.",
+                    "FALSE BATCH: entry {} of the city's journal, in term {}, contains events that do not match its public part."
+                            + " All nodes ignore them. Find out which node led that term.",
                     leaf.index(),
                     leaf.term());
         }

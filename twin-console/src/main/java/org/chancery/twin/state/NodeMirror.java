@@ -93,7 +93,7 @@ record NodeMirror(Replay replay, SideLedgers sides, Seals seals, boolean whole, 
 
     private String permitted(String shelf) {
         if (!shelves.test(shelf)) {
-            throw new IllegalArgumentException("the shelf " + shelf + " is not for people");
+            throw new IllegalArgumentException("the collection " + shelf + " is internal");
         }
         return shelf;
     }

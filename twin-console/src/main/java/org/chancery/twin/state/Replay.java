@@ -105,7 +105,7 @@ final class Replay implements AutoCloseable {
         if (stuck) {
             await(() -> false, RESPITE);
         } else {
-            LOG.warn("The twin cannot read its journal beyond entry {} now, and keeps trying", working.size(), e);
+            LOG.warn("The twin cannot read its journal beyond entry {}; retrying", working.size(), e);
         }
         stuck = true;
     }
@@ -130,7 +130,7 @@ final class Replay implements AutoCloseable {
             List<Event> gone = shown.city.entities().stream()
                     .<Event>map(entity -> new Event.Removed(entity.id()))
                     .toList();
-            reopen(new History.Damaged(new IllegalStateException("it has entries that the ledger has not")));
+            reopen(new History.Damaged(new IllegalStateException("the history has entries that the ledger lacks")));
             shown = working;
             followers.accept(gone);
         }
@@ -241,7 +241,7 @@ final class Replay implements AutoCloseable {
     }
 
     static EngineException notCurrent() {
-        return new EngineException.NotCurrent(new IllegalStateException("this node is reading the city's journal"));
+        return new EngineException.NotCurrent(new IllegalStateException("this node is replaying the city's journal"));
     }
 
     /** Waits until something holds that this thread brings about; an interrupt is kept for later. */

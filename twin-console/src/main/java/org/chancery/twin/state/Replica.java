@@ -87,7 +87,7 @@ public final class Replica implements Journal, AutoCloseable {
                 founding.run();
             } catch (EngineException notNow) {
                 if (!refused) {
-                    LOG.info("The twin waits until its journal can be added to the ledger: {}", notNow.code());
+                    LOG.info("The twin is waiting for its journal to be added to the ledger: {}", notNow.code());
                 }
                 refused = true;
             }
@@ -130,7 +130,7 @@ public final class Replica implements Journal, AutoCloseable {
     @Override
     public void append(List<? extends Event> events) {
         if (replay.isOwnThread()) {
-            throw new IllegalStateException("a follower would wait for itself");
+            throw new IllegalStateException("appending from a journal listener would deadlock");
         }
         if (!events.isEmpty()) {
             Committed last = scribe.commit(seals.sealed(events, this::isPersonal));
@@ -154,7 +154,7 @@ public final class Replica implements Journal, AutoCloseable {
             try {
                 follower.accept(events);
             } catch (RuntimeException | Error e) {
-                LOG.error("A follower of the city's journal failed", e);
+                LOG.error("A listener of the city's journal failed", e);
             }
         }
     }

@@ -24,7 +24,7 @@ record Step(Job job) {
 
     Entity subjectIn(State city) {
         return city.entity(subject())
-                .orElseThrow(() -> new IllegalStateException("the twin does not know what this case is about"));
+                .orElseThrow(() -> new IllegalStateException("the subject of this case does not exist in the twin"));
     }
 
     /** Empty text if the case has no such variable. */

@@ -98,10 +98,10 @@ public final class Worker implements AutoCloseable {
             complained = "";
         } catch (RuntimeException failure) {
             if (closed || isPassing(failure)) {
-                LOG.debug("The twin takes no work at present", failure);
+                LOG.debug("The twin cannot fetch jobs at present", failure);
             } else if (!failure.toString().equals(complained)) {
                 complained = failure.toString();
-                LOG.error("The twin cannot take its work, and cases of the city wait; it goes on trying", failure);
+                LOG.error("The twin cannot fetch jobs, so city cases are waiting; retrying", failure);
             }
         }
     }
@@ -111,7 +111,7 @@ public final class Worker implements AutoCloseable {
             dispatch.finish(job, results(job));
         } catch (RuntimeException failure) {
             if (closed || isPassing(failure)) {
-                LOG.debug("Whoever leads next takes {} again", job.id(), failure);
+                LOG.debug("The next leader will retry job {}", job.id(), failure);
             } else {
                 giveUp(job, failure);
             }
@@ -137,12 +137,12 @@ public final class Worker implements AutoCloseable {
 
     /** The reason stays in the engine's tables, and what a database says quotes values. */
     private void giveUp(Job job, RuntimeException failure) {
-        LOG.warn("The twin could not do {} of case {}", job.element(), job.caseNumber(), failure);
+        LOG.warn("The twin failed to execute {} of case {}", job.element(), job.caseNumber(), failure);
         try {
             dispatch.fail(
                     job, failure instanceof EngineException ours ? ours.code() : String.valueOf(failure.getMessage()));
         } catch (EngineException notNow) {
-            LOG.debug("Whoever leads next takes it again", notNow);
+            LOG.debug("The next leader will retry the job", notNow);
         }
     }
 

@@ -112,7 +112,7 @@ class MailChannelTest {
                 .isEqualTo(Outcome.NOT_NOW);
         assertThat(server.getReceivedMessages()).isEmpty();
         assertThatThrownBy(() -> new MailSettings("h", 25, Security.NONE, "u", "file", "a@b", "", Duration.ZERO))
-                .hasMessageContaining("in clear");
+                .hasMessageContaining("unencrypted");
     }
 
     /** @param reply to the line that begins so; without one the server hangs up there */

@@ -124,7 +124,7 @@ class NotifierTest {
 
         report(city.twin, 1, 1);
 
-        operator.await(LOOK, "200 {notification:{timesFailed:1,lastError:'It answered with status 307.'}}");
+        operator.await(LOOK, "200 {notification:{timesFailed:1,lastError:'The endpoint responded with status 307.'}}");
         assertThat(city.receiver.at("/elsewhere")).isEmpty();
     }
 

@@ -113,7 +113,7 @@ class RelayTest {
             throw new LedgerException.Unavailable("dead", null);
         });
 
-        assertThat(there.expect(CREATE, "504").body()).contains("not known");
+        assertThat(there.expect(CREATE, "504").body()).contains("outcome is unknown");
         assertThat(made).hasValue(1);
     }
 }

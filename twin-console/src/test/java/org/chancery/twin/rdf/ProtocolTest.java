@@ -137,7 +137,7 @@ class ProtocolTest {
 
         assertThat(outcome(ask("ASK FROM <" + secret.toUri() + "> { ?s ?p ?o }")))
                 .isEqualTo("false");
-        assertThat(text(ask("ASK { SERVICE <http://127.0.0.1:9/> {} }"))).contains("SERVICE is not offered");
+        assertThat(text(ask("ASK { SERVICE <http://127.0.0.1:9/> {} }"))).contains("SERVICE is not supported");
         for (String function :
                 List.of("java:org.apache.jena.sparql.function.library.pi", "http://jena.apache.org/ARQ/function#pi")) {
             assertThat(outcome(ask("ASK { FILTER(<" + function + ">() > 3) }"))).isEqualTo("false");
@@ -157,7 +157,7 @@ class ProtocolTest {
                 .collect(Collectors.joining(" ", "SELECT ?t40 { BIND('x' AS ?t0) ", " }"));
 
         assertThat(text(ask(product.formatted(values)))).containsAnyOf("rows. Narrow it", "s. Narrow it");
-        assertThat(text(ask(doubling))).contains("makes a text of more than");
+        assertThat(text(ask(doubling))).contains("produces a string of more than");
     }
 
     static Stream<Arguments> greedy() {
@@ -168,22 +168,22 @@ class ProtocolTest {
                 IntStream.range(0, 50).mapToObj("<s> <p%d> ?n ."::formatted).collect(Collectors.joining());
         String grown = "REPLACE(" + "REPLACE(".repeat(5) + "'a'" + ", 'a', 'aaaaaaaaaa')".repeat(6);
         return Stream.of(
-                arguments("ASK { FILTER(STRLEN(" + grown + ") > 0) }", "a text of more than"),
-                arguments("ASK { FILTER EXISTS { FILTER(STRLEN(" + grown + ") > 0) } }", "a text of more than"),
+                arguments("ASK { FILTER(STRLEN(" + grown + ") > 0) }", "a string of more than"),
+                arguments("ASK { FILTER EXISTS { FILTER(STRLEN(" + grown + ") > 0) } }", "a string of more than"),
                 arguments(
                         "ASK { FILTER(REPLACE(" + text + ", '.+', '" + "$0".repeat(100) + "') = '') }",
-                        "a text of more than"),
-                arguments("SELECT ?n { " + rows + " } ORDER BY CONCAT(" + text + ", STR(?n))", "characters in all"),
+                        "a string of more than"),
+                arguments("SELECT ?n { " + rows + " } ORDER BY CONCAT(" + text + ", STR(?n))", "characters in total"),
                 arguments(
                         "ASK { { SELECT (GROUP_CONCAT(?n; SEPARATOR=" + text + ") AS ?all) { " + rows + " } } }",
-                        "characters in all"),
+                        "characters in total"),
                 arguments(
                         "ASK { { SELECT (GROUP_CONCAT(?n; SEPARATOR='" + "-".repeat(30) + "') AS ?all) { " + rows
                                 + " } } }",
-                        "a text of more than"),
+                        "a string of more than"),
                 arguments("ASK { BIND(" + "9".repeat(400) + " AS ?n) FILTER(?n * ?n * ?n > 0) }", "digits"),
                 arguments("ASK { FILTER(REGEX('aa', '(a)\\\\1')) }", "regular expression"),
-                arguments("ASK { FILTER NOT EXISTS { SERVICE <http://127.0.0.1:9/> {} } }", "SERVICE is not offered"),
+                arguments("ASK { FILTER NOT EXISTS { SERVICE <http://127.0.0.1:9/> {} } }", "SERVICE is not supported"),
                 arguments("CONSTRUCT { " + template + " } { " + rows + " }", "triples"));
     }
 
